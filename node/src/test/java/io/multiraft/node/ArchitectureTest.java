@@ -1,5 +1,10 @@
 package io.multiraft.node;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -44,7 +49,6 @@ class ArchitectureTest {
           "java.lang.Runtime",
           "java.lang.Process",
           "java.lang.ProcessBuilder",
-          "java.lang.System",
           "java.nio.MappedByteBuffer",
           "java.time.Clock",
           "java.time.Instant",
@@ -72,6 +76,17 @@ class ArchitectureTest {
                         && !IMPURE_CLASSES.contains(type.getName()));
               }
             })
+        .check(NODE);
+  }
+
+  /** The rest of {@code System} is clocks, properties and streams. */
+  @Test
+  void raftCoreUsesSystemOnlyToCopyArrays() {
+    noClasses()
+        .that()
+        .resideInAPackage(ROOT + "raft..")
+        .should()
+        .accessTargetWhere(targetOwner(type(System.class)).and(not(target(name("arraycopy")))))
         .check(NODE);
   }
 
