@@ -37,7 +37,7 @@ public final class Batch {
 
   /** Adds a meta record after everything that was added before. */
   public Batch add(LifecycleRecord meta) {
-    staged.add(StagedWrite.Meta.of(meta));
+    staged.add(StagedWrite.Lifecycle.of(meta));
     return this;
   }
 

@@ -107,7 +107,7 @@ public final class GroupLog implements MemberLog {
     }
     long termBefore = term(keepFromIndex - 1);
     staged.add(
-        StagedWrite.State.of(new Compaction(groupId, false, keepFromIndex, termBefore, newest)));
+        StagedWrite.Housekeeping.of(new Compaction(groupId, false, keepFromIndex, termBefore, newest)));
     snapshot = newest;
     dropBefore(keepFromIndex, termBefore);
   }
@@ -126,7 +126,7 @@ public final class GroupLog implements MemberLog {
           entries(firstIndex() + all.size(), lastIndex(), Long.MAX_VALUE, Integer.MAX_VALUE));
     }
     staged.add(
-        StagedWrite.State.of(new TailRewritten(groupId, firstIndex(), entryIndex.previousTerm())));
+        StagedWrite.Housekeeping.of(new TailRewritten(groupId, firstIndex(), entryIndex.previousTerm())));
     staged.add(new StagedWrite.Entries(this, firstIndex(), nextAppendId, all, true));
     truncate(firstIndex());
     for (LogEntry entry : all) {
@@ -237,7 +237,7 @@ public final class GroupLog implements MemberLog {
               .formatted(groupId, newest.index(), snapshot.index()));
     }
     staged.add(
-        StagedWrite.State.of(
+        StagedWrite.Housekeeping.of(
             new Compaction(groupId, true, newest.index() + 1, newest.term(), newest)));
     snapshot = newest;
     resetTo(newest.index() + 1, newest.term());
@@ -250,7 +250,7 @@ public final class GroupLog implements MemberLog {
   }
 
   void stageCreation(LifecycleRecord.GroupCreated creation) {
-    staged.add(StagedWrite.Meta.of(creation));
+    staged.add(StagedWrite.Lifecycle.of(creation));
   }
 
   /** Moves what is staged; the hard state last, since it may refer to the entries. */

@@ -212,7 +212,7 @@ final class LogWriter implements LogDriver.Steps {
         purger.addCredit(submission.body().length());
       }
       if (segments.endOffset() - state.lastGroupIndexOffset() >= groupIndexIntervalBytes) {
-        append(internalBatch(List.of(StagedWrite.State.of(state.groupIndex()))));
+        append(internalBatch(List.of(StagedWrite.Housekeeping.of(state.groupIndex()))));
       }
     }
   }
@@ -237,8 +237,8 @@ final class LogWriter implements LogDriver.Steps {
   private Submission segmentIndex(long fromBase) {
     return internalBatch(
         List.of(
-            StagedWrite.State.of(state.segmentGroupIndex(fromBase)),
-            StagedWrite.State.of(state.purged())));
+            StagedWrite.Housekeeping.of(state.segmentGroupIndex(fromBase)),
+            StagedWrite.Housekeeping.of(state.purged())));
   }
 
   private void roll() throws IOException {
@@ -255,7 +255,7 @@ final class LogWriter implements LogDriver.Steps {
     append(
         state.isIndexed()
             ? STOP
-            : internalBatch(List.of(StagedWrite.State.of(state.groupIndex()))));
+            : internalBatch(List.of(StagedWrite.Housekeeping.of(state.groupIndex()))));
     segments.sync();
     segments.close();
     stopped = true;

@@ -100,12 +100,12 @@ final class NodeState {
     int chunk = 0;
     do {
       GroupIdSet part = removedGroups.part(chunk, MAX_CHUNKS_PER_RECORD);
-      records.add(StagedWrite.State.of(new RemovedGroups(highestGroupIdSeen, part)));
+      records.add(StagedWrite.Housekeeping.of(new RemovedGroups(highestGroupIdSeen, part)));
       chunk += MAX_CHUNKS_PER_RECORD;
     } while (chunk < removedGroups.chunkCount());
-    removedMembers.values().forEach(removed -> records.add(StagedWrite.Meta.of(removed)));
-    failedGroups.values().forEach(failed -> records.add(StagedWrite.Meta.of(failed)));
-    peers.values().forEach(peer -> records.add(StagedWrite.Meta.of(peer)));
+    removedMembers.values().forEach(removed -> records.add(StagedWrite.Lifecycle.of(removed)));
+    failedGroups.values().forEach(failed -> records.add(StagedWrite.Lifecycle.of(failed)));
+    peers.values().forEach(peer -> records.add(StagedWrite.Lifecycle.of(peer)));
     return records;
   }
 }

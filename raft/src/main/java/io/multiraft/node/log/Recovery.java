@@ -231,7 +231,7 @@ final class Recovery {
       return;
     }
     List<StagedWrite> records = new ArrayList<>();
-    failedGroups.forEach(group -> records.add(StagedWrite.Meta.of(group)));
+    failedGroups.forEach(group -> records.add(StagedWrite.Lifecycle.of(group)));
     failedGroups.forEach(replay.state().nodeState()::failed);
     if (removalsLost) {
       records.addAll(replay.state().nodeState().toRecords());

@@ -220,7 +220,7 @@ final class Replay {
       throws IOException {
     ByteBuffer content = BlockRecords.content(reader, type, at, length);
     RecordReplayer replayer = new RecordReplayer(reader, at);
-    if (HousekeepingCodec.isState(type)) {
+    if (HousekeepingCodec.isHousekeeping(type)) {
       HousekeepingRecord record = HousekeepingCodec.decode(type, content);
       record.accept(replayer);
       state.apply(record, blockOffset);

@@ -87,7 +87,7 @@ final class SegmentPurger {
       int groupId = group.creation().groupId();
       if (group.stateOffset() < end || contents.toRestate().contains(groupId)) {
         contents.toRestate().remove(groupId);
-        records.add(StagedWrite.State.of(group.toRecord()));
+        records.add(StagedWrite.Housekeeping.of(group.toRecord()));
         if (records.size() == MAX_GROUPS_PER_SYNC) {
           break;
         }
@@ -98,7 +98,7 @@ final class SegmentPurger {
       records.addAll(state.nodeState().toRecords());
     }
     if (records.isEmpty() && state.purged().firstSequence() <= oldest().header().sequence()) {
-      records.add(StagedWrite.State.of(new Purged(inOrder.get(1).header().sequence(), end)));
+      records.add(StagedWrite.Housekeeping.of(new Purged(inOrder.get(1).header().sequence(), end)));
     }
     pinnedAtReleases = -1;
     return records;

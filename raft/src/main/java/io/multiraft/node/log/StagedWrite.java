@@ -105,9 +105,9 @@ sealed interface StagedWrite {
   }
 
   /** An encoded {@link LifecycleRecord}. */
-  record Meta(LifecycleRecord record, byte[] bytes) implements StagedWrite {
-    static Meta of(LifecycleRecord record) {
-      return new Meta(record, LifecycleCodec.encode(record));
+  record Lifecycle(LifecycleRecord record, byte[] bytes) implements StagedWrite {
+    static Lifecycle of(LifecycleRecord record) {
+      return new Lifecycle(record, LifecycleCodec.encode(record));
     }
 
     @Override
@@ -127,9 +127,9 @@ sealed interface StagedWrite {
   }
 
   /** An encoded {@link HousekeepingRecord}. */
-  record State(HousekeepingRecord record, byte[] bytes) implements StagedWrite {
-    static State of(HousekeepingRecord record) {
-      return new State(record, HousekeepingCodec.encode(record));
+  record Housekeeping(HousekeepingRecord record, byte[] bytes) implements StagedWrite {
+    static Housekeeping of(HousekeepingRecord record) {
+      return new Housekeeping(record, HousekeepingCodec.encode(record));
     }
 
     @Override

@@ -34,7 +34,7 @@ public final class HousekeepingCodec {
 
   private HousekeepingCodec() {}
 
-  public static boolean isState(byte type) {
+  public static boolean isHousekeeping(byte type) {
     return type >= COMPACTION && type <= REMOVED_GROUPS;
   }
 

@@ -69,7 +69,7 @@ public final class BlockRecords {
   public static ByteBuffer content(BlockReader reader, byte type, long at, long length)
       throws IOException {
     if (length
-        > (HousekeepingCodec.isState(type)
+        > (HousekeepingCodec.isHousekeeping(type)
             ? HousekeepingCodec.MAX_BYTES
             : LifecycleCodec.MAX_BYTES)) {
       throw new IllegalArgumentException("record of " + length + " bytes");

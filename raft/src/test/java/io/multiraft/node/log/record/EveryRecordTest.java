@@ -17,7 +17,7 @@ class EveryRecordTest {
           7, "uid", "name", "space", "Delete", "mode", 2, new byte[] {9});
 
   @Test
-  void decodesEveryMetaRecord() {
+  void decodesEveryLifecycleRecord() {
     List<LifecycleRecord> records =
         List.of(
             CREATED,
@@ -31,12 +31,13 @@ class EveryRecordTest {
         .containsExactlyInAnyOrder(LifecycleRecord.class.getPermittedSubclasses());
     for (LifecycleRecord record : records) {
       byte[] bytes = LifecycleCodec.encode(record);
+      assertThat(HousekeepingCodec.isHousekeeping(bytes[0])).isFalse();
       assertThat(LifecycleCodec.decode(bytes[0], content(bytes))).isEqualTo(record);
     }
   }
 
   @Test
-  void decodesEveryStateRecord() {
+  void decodesEveryHousekeepingRecord() {
     GroupIdSet ids = new GroupIdSet();
     ids.add(3);
     List<HousekeepingRecord> records =
@@ -53,6 +54,7 @@ class EveryRecordTest {
         .containsExactlyInAnyOrder(HousekeepingRecord.class.getPermittedSubclasses());
     for (HousekeepingRecord record : records) {
       byte[] bytes = HousekeepingCodec.encode(record);
+      assertThat(HousekeepingCodec.isHousekeeping(bytes[0])).isTrue();
       assertThat(HousekeepingCodec.encode(HousekeepingCodec.decode(bytes[0], content(bytes))))
           .isEqualTo(bytes);
     }
