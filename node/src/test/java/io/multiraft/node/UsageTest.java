@@ -1,6 +1,7 @@
 package io.multiraft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -19,6 +20,7 @@ import io.multiraft.node.etcd.WatchClient;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.tls.TlsConfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,12 @@ class UsageTest {
       assertThat(answer).startsWith("200");
       return new ObjectMapper().readTree(answer.substring(answer.indexOf('{')));
     }
+  }
+
+  /** How much longer the second group has been idle than the first. */
+  private static long activityLead(TlsCluster cluster) throws Exception {
+    JsonNode groups = usage(cluster).get("groups");
+    return groups.get(1).get("idleMillis").asLong() - groups.get(0).get("idleMillis").asLong();
   }
 
   @Test
@@ -87,6 +95,20 @@ class UsageTest {
       JsonNode idle = usage.get("groups").get(1);
       assertThat(idle.get("name").asText()).isEqualTo("team-b");
       assertThat(idle.get("writes").asLong() + idle.get("reads").asLong()).isZero();
+      // its last activity stays behind that of a group that is written, or only read
+      for (Runnable call :
+          List.<Runnable>of(
+              () -> store.put(PutRequest.newBuilder().setKey(KEY).build()),
+              () -> store.range(RangeRequest.newBuilder().setKey(KEY).build()))) {
+        long lead = activityLead(cluster);
+        await()
+            .atMost(60, TimeUnit.SECONDS)
+            .until(
+                () -> {
+                  call.run();
+                  return activityLead(cluster) > lead + 300;
+                });
+      }
       connection.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
     }
   }

@@ -36,7 +36,8 @@ class GroupMetricsTest {
     List<GroupUsage> all = new ArrayList<>();
     for (int id = 0; id < GROUPS; id++) {
       all.add(
-          new GroupUsage(status(id), Optional.of(store), writes[id], 8 * writes[id], id, lags[id]));
+          new GroupUsage(
+              status(id), Optional.of(store), writes[id], 8 * writes[id], id, 0, lags[id]));
     }
     return all;
   }

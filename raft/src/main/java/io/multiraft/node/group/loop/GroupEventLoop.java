@@ -141,6 +141,11 @@ public final class GroupEventLoop {
     return loop.inEventLoop() ? clock.getAsLong() : lastTurnNanos;
   }
 
+  /** The node's clock as of the last heartbeat interval; cheaper than reading it. Any thread. */
+  public long coarseNanoTime() {
+    return lastTurnNanos;
+  }
+
   /** Number of times a group exceeded its time slice. Any thread. */
   public long longSlices() {
     return longSlices.sum();

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param writes commands applied since the member was started
  * @param writtenBytes total size of these commands
  * @param reads answered since the member was started
+ * @param idleMillis since the last write or read, or since the member was started
  * @param lag committed entries that the member has not applied, as far as it knows
  */
 public record GroupUsage(
@@ -22,6 +23,7 @@ public record GroupUsage(
     long writes,
     long writtenBytes,
     long reads,
+    long idleMillis,
     long lag) {
 
   static GroupUsage of(LocalRaftServer member) {
@@ -32,10 +34,11 @@ public record GroupUsage(
         usage.writes(),
         usage.writtenBytes(),
         usage.reads(),
+        usage.idleMillis(),
         member.lag());
   }
 
   static GroupUsage ofFailed(GroupStatus status) {
-    return new GroupUsage(status, Optional.empty(), 0, 0, 0, 0);
+    return new GroupUsage(status, Optional.empty(), 0, 0, 0, 0, 0);
   }
 }

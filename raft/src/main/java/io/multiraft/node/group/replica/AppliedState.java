@@ -61,7 +61,7 @@ final class AppliedState implements Applier.Outcome {
     this.core = core;
     this.executor = executor;
     this.listener = listener;
-    this.usage = new UsageCounters(group.log().lastIndex());
+    this.usage = new UsageCounters(group.log().lastIndex(), loop);
     int groupId = group.groupId();
     this.applier =
         new Applier(

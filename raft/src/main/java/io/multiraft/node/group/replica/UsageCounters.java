@@ -1,7 +1,9 @@
 package io.multiraft.node.group.replica;
 
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.group.loop.GroupEventLoop;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -13,6 +15,8 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class UsageCounters {
   private final LongAdder reads = new LongAdder();
+  private final GroupEventLoop loop;
+  private volatile long lastActivityNanos;
   private long countedIndex;
   private long writes;
   private long writtenBytes;
@@ -20,7 +24,9 @@ public final class UsageCounters {
   /**
    * @param recoveredIndex the last entry in the log at the start
    */
-  UsageCounters(long recoveredIndex) {
+  UsageCounters(long recoveredIndex, GroupEventLoop loop) {
+    this.loop = loop;
+    lastActivityNanos = loop.coarseNanoTime();
     countedIndex = recoveredIndex;
   }
 
@@ -30,6 +36,7 @@ public final class UsageCounters {
       CommittedEntry command = commands.get(i);
       if (command.index() > countedIndex) {
         countedIndex = command.index();
+        recordActivity();
         writes++;
         writtenBytes += command.payload().length;
       }
@@ -38,7 +45,21 @@ public final class UsageCounters {
 
   /** Counts a read of the state machine. Any thread. */
   void read() {
+    recordActivity();
     reads.increment();
+  }
+
+  private void recordActivity() {
+    long now = loop.coarseNanoTime();
+    if (lastActivityNanos != now) { // one write for each heartbeat interval
+      lastActivityNanos = now;
+    }
+  }
+
+  /** Time since the last write or read, or else the start, to a heartbeat interval. Any thread. */
+  public long idleMillis() {
+    long last = lastActivityNanos; // first, so that it is not after the clock
+    return TimeUnit.NANOSECONDS.toMillis(loop.coarseNanoTime() - last);
   }
 
   /** Number of commands applied. Any thread. */
