@@ -44,33 +44,70 @@ final class RolloutPlanner {
 
   /** What to do now. */
   sealed interface Step {
+    /** The step in words that follow "3 of 5 nodes run the current template; ". */
+    String describe();
+
     /** Every pod is of the current template. */
-    record Done() implements Step {}
+    record Done() implements Step {
+      @Override
+      public String describe() {
+        return "done";
+      }
+    }
 
     /** Write into the status that this pod has to go; nothing else yet. */
-    record Begin(String pod, String uid) implements Step {}
+    record Begin(String pod, String uid) implements Step {
+      @Override
+      public String describe() {
+        return pod + " is next";
+      }
+    }
 
     /** Tell the node of the pod to hand its leaders over and to take none. */
-    record MoveLeaders(String pod) implements Step {}
+    record MoveLeaders(String pod) implements Step {
+      @Override
+      public String describe() {
+        return "moving leaders away from " + pod;
+      }
+    }
 
     /** Delete the pod if it still has this uid. */
-    record Delete(String pod, String uid) implements Step {}
+    record Delete(String pod, String uid) implements Step {
+      @Override
+      public String describe() {
+        return pod + " is being replaced";
+      }
+    }
 
     /** The pod may stay after all: tell its node that it may lead again, then finish. */
-    record Release(String pod) implements Step {}
+    record Release(String pod) implements Step {
+      @Override
+      public String describe() {
+        return pod + " no longer needs to be replaced";
+      }
+    }
 
     /** The pod's successor serves: take the disruption out of the status. */
-    record Finish(String pod) implements Step {}
+    record Finish(String pod) implements Step {
+      @Override
+      public String describe() {
+        return pod + " was replaced";
+      }
+    }
 
     /**
      * Nothing can be done until something else happens.
      *
-     * @param why words that go on after "3 of 5 nodes run the current template; "
      * @param atRisk it is the quorum of groups that forbids to go on
      */
     record Await(String why, boolean atRisk) implements Step {
       Await(String why) {
         this(why, false);
+      }
+
+      @Override
+      public String describe() {
+        return why;
       }
     }
   }

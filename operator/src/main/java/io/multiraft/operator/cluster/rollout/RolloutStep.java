@@ -168,6 +168,8 @@ public final class RolloutStep {
     } else if (step instanceof Step.Finish finish) {
       events.normal(cluster, "ReplacedPod", "Replaced " + finish.pod() + ".");
       return Optional.empty();
+    } else if (!(step instanceof Step.Done || step instanceof Step.Await)) {
+      throw new IllegalArgumentException("no action for step " + step);
     }
     return disruption;
   }
@@ -190,25 +192,6 @@ public final class RolloutStep {
     long current = pods.stream().filter(pod -> !pod.outdated()).count();
     int wanted = observed.settings().replicas();
     Reason reason = blocked ? Reason.ROLLOUT_BLOCKED : Reason.ROLLING_OUT;
-    return Optional.of(Finding.no(UP_TO_DATE, reason, current, wanted, words(step)));
-  }
-
-  private static String words(Step step) {
-    if (step instanceof Step.Await await) {
-      return await.why();
-    }
-    if (step instanceof Step.Begin begin) {
-      return begin.pod() + " is next";
-    }
-    if (step instanceof Step.MoveLeaders move) {
-      return "moving leaders away from " + move.pod();
-    }
-    if (step instanceof Step.Release release) {
-      return release.pod() + " no longer needs to be replaced";
-    }
-    if (step instanceof Step.Finish finish) {
-      return finish.pod() + " was replaced";
-    }
-    return ((Step.Delete) step).pod() + " is being replaced";
+    return Optional.of(Finding.no(UP_TO_DATE, reason, current, wanted, step.describe()));
   }
 }

@@ -122,8 +122,13 @@ public final class MembershipCommands {
               cluster,
               to ->
                   api.removeMember(to.address(), key, id, remove.serverId(), uid, configuration)));
+    } else if (step instanceof Step.Done
+        || step instanceof Step.Wait
+        || step instanceof Step.CatchUp
+        || step instanceof Step.NoSpare) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    throw new IllegalArgumentException("no call for step " + step);
   }
 
   /**

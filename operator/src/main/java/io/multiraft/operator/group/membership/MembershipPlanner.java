@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -107,32 +108,84 @@ final class MembershipPlanner {
 
   /** What to do now. */
   sealed interface Step {
+    /**
+     * The step for a condition; empty if it needs no mention, or has a condition of its own.
+     *
+     * @param podName gives the pod of a node id
+     */
+    String describe(IntFunction<String> podName);
+
     /** The members are as they should be. */
-    record Done() implements Step {}
+    record Done() implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "";
+      }
+    }
 
     /** It is not known how every member is; of two, the wrong one could be taken out. */
-    record Wait() implements Step {}
+    record Wait() implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "";
+      }
+    }
 
     /** Make an empty member on a node. */
-    record Join(int nodeId, int serverId) implements Step {}
+    record Join(int nodeId, int serverId) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "creating a new member on " + podName.apply(nodeId);
+      }
+    }
 
     /** Take a member that was made into the group, as a learner. */
-    record Add(int nodeId, int serverId) implements Step {}
+    record Add(int nodeId, int serverId) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "adding the new member on " + podName.apply(nodeId);
+      }
+    }
 
     /** Another member leads from now on: the leader's node is to be left. */
-    record Transfer(int serverId, int nodeId) implements Step {}
+    record Transfer(int serverId, int nodeId) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "transferring leadership to " + podName.apply(nodeId);
+      }
+    }
 
     /** A learner that has caught up becomes a voter. */
-    record Promote(int serverId, int nodeId) implements Step {}
+    record Promote(int serverId, int nodeId) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "promoting the new member on " + podName.apply(nodeId) + " to voter";
+      }
+    }
 
     /** Take a member out of the group. */
-    record Remove(int serverId, int nodeId) implements Step {}
+    record Remove(int serverId, int nodeId) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "removing the member on " + podName.apply(nodeId);
+      }
+    }
 
     /** Delete what a node holds of a member that is none any more, or that has failed. */
-    record Clean(int nodeId, int serverId) implements Step {}
+    record Clean(int nodeId, int serverId) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "";
+      }
+    }
 
     /** A new member has to catch up first. */
-    record CatchUp(int nodeId) implements Step {}
+    record CatchUp(int nodeId) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "waiting for the new member on " + podName.apply(nodeId) + " to catch up";
+      }
+    }
 
     /**
      * A member is missing and no node can take it.
@@ -140,7 +193,12 @@ final class MembershipPlanner {
      * @param goneNodeIds where members are gone
      * @param leavingNodeIds where members are that have to leave
      */
-    record NoSpare(List<Integer> goneNodeIds, List<Integer> leavingNodeIds) implements Step {}
+    record NoSpare(List<Integer> goneNodeIds, List<Integer> leavingNodeIds) implements Step {
+      @Override
+      public String describe(IntFunction<String> podName) {
+        return "";
+      }
+    }
   }
 
   static Step plan(Situation shown) {

@@ -264,7 +264,7 @@ public final class MembershipStep {
     if (step instanceof Step.NoSpare noSpare) {
       return noSpare(noSpare, key, now);
     }
-    String words = words(step, key);
+    String words = step.describe(nodeId -> Names.podName(key, nodeId));
     if (words.isEmpty()) {
       return List.of();
     }
@@ -305,25 +305,6 @@ public final class MembershipStep {
         .map(nodeId -> Names.podName(key, nodeId))
         .sorted()
         .collect(Collectors.joining(", "));
-  }
-
-  /** The step for people; empty when it is none that they would want to know. */
-  private static String words(Step step, ClusterKey key) {
-    if (step instanceof Step.Join join) {
-      return "creating a new member on " + Names.podName(key, join.nodeId());
-    } else if (step instanceof Step.Add add) {
-      return "adding the new member on " + Names.podName(key, add.nodeId());
-    } else if (step instanceof Step.CatchUp catchUp) {
-      return "waiting for the new member on %s to catch up"
-          .formatted(Names.podName(key, catchUp.nodeId()));
-    } else if (step instanceof Step.Promote promote) {
-      return "promoting the new member on " + Names.podName(key, promote.nodeId()) + " to voter";
-    } else if (step instanceof Step.Transfer transfer) {
-      return "transferring leadership to " + Names.podName(key, transfer.nodeId());
-    } else if (step instanceof Step.Remove remove) {
-      return "removing the member on " + Names.podName(key, remove.nodeId());
-    }
-    return "";
   }
 
   /** Forgets a deleted cluster. */

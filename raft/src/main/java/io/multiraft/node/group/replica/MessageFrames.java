@@ -104,7 +104,10 @@ final class MessageFrames {
       return RequestFrame.legacy(
           MessageType.WAKE_REQUEST, self, to, wake.term(), 0, 0, 0, List.of());
     }
-    return RequestFrame.readIndex(self, to, message.term());
+    if (message instanceof ReadIndexRequest) {
+      return RequestFrame.readIndex(self, to, message.term());
+    }
+    throw new IllegalArgumentException("no frame for message " + message);
   }
 
   /**

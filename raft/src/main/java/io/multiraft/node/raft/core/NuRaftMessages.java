@@ -52,8 +52,10 @@ final class NuRaftMessages {
       answer(fromServerId, request, leads, leads ? nextIndex() : 0);
     } else if (request instanceof OutOfLogRequest) {
       handleOutOfLog(fromServerId, request);
-    } else {
+    } else if (request instanceof RaftMessage.PingRequest) {
       answer(fromServerId, request, false, 0);
+    } else {
+      throw new IllegalArgumentException("no handler for message " + request);
     }
   }
 

@@ -144,6 +144,10 @@ final class Raft {
       handleWake(fromServerId, request);
     } else if (message instanceof RaftMessage.NuRaftRequest request) {
       nuRaftMessages.step(fromServerId, request);
+    } else if (!(message instanceof RaftMessage.WakeResponse
+        || message instanceof RaftMessage.NuRaftResponse
+        || message instanceof RaftMessage.NoAnswer)) {
+      throw new IllegalArgumentException("no handler for message " + message);
     }
     return true;
   }
