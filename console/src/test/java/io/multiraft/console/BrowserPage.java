@@ -162,4 +162,11 @@ public final class BrowserPage {
     JsonNode picture = call("Page.captureScreenshot", Map.of("format", "png"));
     Files.write(file, Base64.getDecoder().decode(picture.path("data").asText()));
   }
+
+  /** Lets the page download files into this folder. */
+  public void downloadTo(Path folder) {
+    call(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", folder.toString()));
+  }
 }

@@ -224,6 +224,10 @@ public final class FakeCluster implements AutoCloseable {
   private void group(int node, HttpExchange exchange, String[] path, JsonNode body)
       throws IOException {
     Group group = groups.get(Integer.parseInt(path[3]));
+    if (path.length > 4 && path[4].equals("backup")) {
+      reply(exchange, JSON.createObjectNode().put("backupOf", group.name));
+      return;
+    }
     if (path.length > 4 && path[4].equals("leader")) {
       moveLeader(group, body.path("serverId").asInt());
     }

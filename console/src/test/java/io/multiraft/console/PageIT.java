@@ -1,11 +1,15 @@
 package io.multiraft.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.multiraft.console.FakeCluster.Group;
+import io.multiraft.console.source.ClusterSource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -14,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The page in a real browser, with generated groups; {@code ConsoleIT} has real nodes. */
 class PageIT {
@@ -62,9 +67,12 @@ class PageIT {
   }
 
   private void show() throws IOException {
+    show(cluster.source());
+  }
+
+  private void show(ClusterSource source) throws IOException {
     console =
-        Console.start(
-            List.of(cluster.source()), new Console.Options(0, Console.newSecret(), "", false));
+        Console.start(List.of(source), new Console.Options(0, Console.newSecret(), "", false));
     page = browser.open(console.address(), 1360, 800, true);
   }
 
@@ -171,6 +179,40 @@ class PageIT {
     assertThat(cluster.requests()).last().asString().startsWith("PUT /v1/drain");
     page.press("Escape");
     page.await("document.querySelector('#group').hidden");
+  }
+
+  @Test
+  void backsUpAndRestoresAfterAsking(@TempDir Path downloads) throws Exception {
+    cluster = new FakeCluster(3);
+    cluster.add("payments", "ledger");
+    StoredBackups stored = new StoredBackups(cluster.source());
+    show(stored);
+    page.downloadTo(downloads);
+    page.click(ROW);
+    awaitText("#group .members", "leader ★");
+
+    page.click("#group .actions button:nth-child(2)");
+    awaitText("#dialog", "Anyone with the file can read everything in it.");
+    page.click("#dialog [type=submit]");
+    Path file = downloads.resolve("ledger.backup");
+    String backup = "{\"backupOf\":\"ledger\"}";
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .until(() -> Files.exists(file) && Files.size(file) == backup.length());
+    assertThat(file).hasContent(backup);
+
+    page.click("#group .actions button:nth-child(3)");
+    awaitText("#dialog", "ledger does not change");
+    Pictures.keep(page, "restore-dark");
+    page.eval("document.querySelector('#dialog select').value = '1'");
+    page.eval("document.querySelector('#dialog [name=name]').value = 'Not a name'");
+    page.click("#dialog [type=submit]");
+    page.await("document.querySelector('#dialog [name=name]').validity.patternMismatch");
+    assertThat(stored.restored()).isEmpty();
+    page.eval("document.querySelector('#dialog [name=name]').value = 'ledger-restored'");
+    page.click("#dialog [type=submit]");
+    awaitText("body", "RaftGroup ledger-restored was created");
+    assertThat(stored.restored()).containsExactly("older of ledger.payments as ledger-restored");
   }
 
   @Test

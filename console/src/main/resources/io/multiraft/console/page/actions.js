@@ -5,7 +5,7 @@ import {el} from "./dom.js";
 import {bytes, count, plural} from "./format.js";
 import {address, get, post, upload} from "./server.js";
 
-const NAME = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
+const NAME = "[a-z0-9]([\\-a-z0-9]*[a-z0-9])?"; // browsers refuse an unescaped "-" in a pattern
 
 export async function moveLeader(store, group, report) {
   const others = group.members.filter(member => member.node !== group.leader && member.state !== "learner");
