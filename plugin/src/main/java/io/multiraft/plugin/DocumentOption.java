@@ -1,6 +1,7 @@
 package io.multiraft.plugin;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.PrettyPrinter;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter.Indenter;
@@ -69,6 +70,19 @@ final class DocumentOption {
     try {
       out.println(format.writer().writeValueAsString(document).stripTrailing());
       out.flush();
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Prints one of a stream of documents: a line of JSON, or a document of a YAML stream. */
+  void printNext(Object document, PrintWriter out) {
+    try {
+      out.println(
+          switch (format) {
+            case JSON -> format.writer().with((PrettyPrinter) null).writeValueAsString(document);
+            case YAML -> "---\n" + format.writer().writeValueAsString(document).stripTrailing();
+          });
     } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);
     }

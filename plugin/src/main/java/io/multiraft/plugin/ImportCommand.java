@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -42,6 +43,7 @@ final class ImportCommand implements Runnable {
 
   @ParentCommand private KubectlRaft raft;
   @Spec private CommandSpec spec;
+  @Mixin private DocumentOption document;
 
   @Parameters(index = "0", paramLabel = "GROUP", description = "Name of a RaftGroup.")
   private String name;
@@ -63,7 +65,8 @@ final class ImportCommand implements Runnable {
     Resources resources = here.withClusterOf(group, kubectl);
     Cluster cluster = resources.clusterOf(group);
     Pod pod = Selection.node(resources, target.node());
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out =
+        document.isPresent() ? spec.commandLine().getErr() : spec.commandLine().getOut();
     out.printf("Sending %s (%,d bytes) to %s%n", file.getFileName(), bytes, pod.name());
     out.flush();
     try (NodeApi api = NodeApi.open(kubectl, pod, Credentials.of(kubectl, cluster));
@@ -76,7 +79,15 @@ final class ImportCommand implements Runnable {
     out.flush();
     String endpoint =
         await(kubectl, group, REPLICATION, "It is not ready yet", ImportCommand::readyEndpoint);
-    out.printf("%s is ready at %s%n", group.name(), endpoint);
+    if (document.isPresent()) {
+      // a group that was new when this began had no id yet
+      Group ready = Selection.group(Resources.read(kubectl, raft.scope()), name);
+      document.print(
+          new OutputDocuments.ImportedGroup(OutputDocuments.GroupRef.of(ready), bytes, endpoint),
+          spec.commandLine().getOut());
+    } else {
+      out.printf("%s is ready at %s%n", group.name(), endpoint);
+    }
   }
 
   private static long size(Path file) {

@@ -14,6 +14,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -37,6 +38,7 @@ final class LogsCommand implements Runnable {
 
   @ParentCommand private KubectlRaft raft;
   @Spec private CommandSpec spec;
+  @Mixin private DocumentOption document;
 
   @Parameters(paramLabel = "GROUP", description = "Name of a RaftGroup.")
   private String name;
@@ -210,8 +212,14 @@ final class LogsCommand implements Runnable {
 
   private void print(List<Line> lines, int width) {
     PrintWriter out = spec.commandLine().getOut();
-    lines.forEach(
-        line -> out.println(TextStyle.NAME.on(line.source(), width) + "  " + line.text()));
+    for (Line line : lines) {
+      if (document.isPresent()) {
+        document.printNext(
+            new OutputDocuments.LogLine(line.time().toString(), line.source(), line.text()), out);
+      } else {
+        out.println(TextStyle.NAME.on(line.source(), width) + "  " + line.text());
+      }
+    }
     out.flush();
   }
 }

@@ -158,4 +158,15 @@ final class OutputDocuments {
    * @param retained whether its deletionPolicy was Retain
    */
   record KeptGroup(@JsonUnwrapped GroupRef ref, boolean retained) {}
+
+  /**
+   * One line of {@code logs}.
+   *
+   * @param time when its entry was written, which may have several lines; RFC 3339 in UTC
+   * @param source a node, or {@code operator}
+   */
+  record LogLine(String time, String source, String text) {}
+
+  /** A group that {@code import} has started and that is ready. */
+  record ImportedGroup(@JsonUnwrapped GroupRef ref, long bytes, String endpoint) {}
 }

@@ -197,6 +197,24 @@ class OutputDocumentsTest {
   }
 
   @Test
+  void logsAreAStreamOfDocuments() throws IOException {
+    String entry = "2026-12-22T10:00:05.000Z WARN [a] B - group 7: \"x\"";
+    cluster.write(
+        "demo-0.log", "2026-12-22T12:00:05+02:00 " + entry + "\n2026-12-22T10:00:06Z more\n");
+    cluster.write("demo-1.log", "");
+    cluster.write("demo-2.log", "");
+    assertThat(cluster.run("logs", "team-a", "-o", "json").out())
+        .isEqualTo(
+            """
+            {"time":"2026-12-22T10:00:05Z","source":"demo-0","text":"2026-12-22T10:00:05.000Z WARN [a] B - group 7: \\"x\\""}
+            {"time":"2026-12-22T10:00:05Z","source":"demo-0","text":"more"}
+            """);
+    assertThat(cluster.run("logs", "team-a", "--tail=1", "-o", "yaml").out())
+        .startsWith("---\ntime: ")
+        .endsWith("source: demo-0\ntext: more\n");
+  }
+
+  @Test
   void isIndentedAndCanBeYaml() {
     assertThat(cluster.run("drain", "demo-1", "-o", "yaml").out())
         .isEqualTo(

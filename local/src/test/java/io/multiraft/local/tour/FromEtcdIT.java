@@ -4,6 +4,8 @@ import static io.multiraft.local.tour.TestResources.answered;
 import static io.multiraft.local.tour.TestResources.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -126,6 +128,7 @@ class FromEtcdIT {
 
   @Test
   void aKubernetesClusterMovesToAGroupAndBackWhileItsControllersWork() throws Exception {
+    Path etcdutl = etcdutl();
     MovingControlPlane kubernetes =
         new MovingControlPlane(programs, children, directory.resolve("moving"));
     List<String> onEtcd = List.of("--etcd-servers=" + kubernetes.etcdEndpoint());
@@ -146,8 +149,11 @@ class FromEtcdIT {
       Path snapshot = directory.resolve("etcd.db");
       etcdctl(List.of("--endpoints=" + kubernetes.etcdEndpoint()), "snapshot", "save", snapshot);
       kubernetes.stopEtcd();
-      assertThat(kubectlRaft("import", "kubernetes", snapshot.toString()))
-          .contains("kubernetes is ready at ");
+      JsonNode imported =
+          new ObjectMapper().readTree(kubectlRaft("import", "kubernetes", snapshot, "-o", "json"));
+      assertThat(imported.path("bytes").asLong()).isEqualTo(Files.size(snapshot));
+      assertThat(imported.path("groupId").asInt()).isPositive();
+      assertThat(imported.path("endpoint").asText()).isEqualTo(awaitReady("kubernetes").endpoint());
       ClientFiles files = clientFiles("kubernetes");
       kubernetes.startApiServer(
           List.of(
@@ -159,17 +165,12 @@ class FromEtcdIT {
       report("from etcd to a group", writer);
       beginWithAFileInTheStorage(snapshot);
 
-      Optional<Path> etcdutl = binaries.findOptional("etcdutl");
-      if (etcdutl.isEmpty()) {
-        System.err.println("SKIPPED: the way back to etcd, which needs etcdutl");
-        return;
-      }
       kubernetes.stopApiServer();
       Path back = directory.resolve("back.db");
       etcdctl(groupOptions("kubernetes", files), "snapshot", "save", back);
       Path data = directory.resolve("moving/etcd-again");
       run(
-          etcdutl.get(),
+          etcdutl,
           "snapshot",
           "restore",
           back,
@@ -300,6 +301,17 @@ class FromEtcdIT {
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                         .count()
                     == count);
+  }
+
+  /** Go builds it once where it is not installed. */
+  private Path etcdutl() throws Exception {
+    Optional<Path> installed = binaries.findOptional("etcdutl");
+    if (installed.isPresent()) {
+      return installed.get();
+    }
+    Optional<Path> go = binaries.findOptional("go");
+    Assumptions.assumeTrue(go.isPresent(), "neither etcdutl nor Go is installed");
+    return Path.of(run(go.get(), "-C", "kube", "tool", "-n", "etcdutl").strip());
   }
 
   private Path binary(String name) {
