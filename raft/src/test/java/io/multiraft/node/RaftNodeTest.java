@@ -7,7 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.multiraft.Codec;
+import io.multiraft.Command;
+import io.multiraft.node.client.ClientConfig;
+import io.multiraft.node.client.RaftClient;
 import io.multiraft.node.group.RefusedException;
+import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import java.nio.file.Path;
@@ -22,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +110,51 @@ class RaftNodeTest {
     assertThatThrownBy(() -> RaftNode.builder(1, directory, "127.0.0.1:1").start())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("tls(...)");
+  }
+
+  @Test
+  void futuresOfMembersCompleteOnTheProgramsExecutor() throws Exception {
+    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    start(1, node -> node.executor(tasks::add));
+    GroupMember member =
+        runUntilDone(tasks, nodes.get(0).addGroup(1, id -> new CounterMachine(), members));
+    assertCompletesOn(tasks, member.server().append("a".getBytes(UTF_8)));
+  }
+
+  @Test
+  void futuresOfClientsCompleteOnTheProgramsExecutor() throws Exception {
+    start(1);
+    Command<Long, Long> add = Command.of(1, Codec.LONG, Codec.LONG);
+    StateMachineFactory sums =
+        StateMachineBuilder.of(AtomicLong::new)
+            .on(add, AtomicLong::addAndGet)
+            .snapshot(Codec.LONG, AtomicLong::get, AtomicLong::set)
+            .build();
+    get(get(nodes.get(0).addGroup(1, sums, members)).write(add, 1L));
+    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    try (RaftClient client =
+        RaftClient.connect(ClientConfig.of(List.of(members.get(0).endpoint())))) {
+      assertCompletesOn(tasks, client.group(1, tasks::add).write(add, 2L));
+    }
+  }
+
+  /** The test's own thread is the executor. */
+  private static void assertCompletesOn(BlockingQueue<Runnable> tasks, CompletableFuture<?> call)
+      throws Exception {
+    Runnable first = tasks.poll(60, TimeUnit.SECONDS);
+    assertThat(call).as("before the executor has run").isNotDone();
+    first.run();
+    runUntilDone(tasks, call);
+  }
+
+  private static <T> T runUntilDone(BlockingQueue<Runnable> tasks, CompletableFuture<T> call)
+      throws Exception {
+    while (!call.isDone()) {
+      Runnable task = tasks.poll(60, TimeUnit.SECONDS);
+      assertThat(task).as("a task for the executor").isNotNull();
+      task.run();
+    }
+    return call.get();
   }
 
   /** More of them than the node has threads, each waiting for another write. */
