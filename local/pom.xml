@@ -81,9 +81,14 @@
       <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.multiraft</groupId>
-      <artifactId>multiraft-examples</artifactId>
-      <version>${project.version}</version>
+      <!-- For the example with jetcd. Depending on its module would mean waiting for its tests. -->
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-grpc</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -99,6 +104,11 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -32,8 +32,11 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Backs up a group, removes it and restores it as a new one, with node processes. */
+@Execution(ExecutionMode.CONCURRENT)
 class RestoreIT {
   private static final String UID = "5f0c9a1e-7d3b-4c52-8e6f-000000000001";
   private static final ObjectMapper JSON = new ObjectMapper();

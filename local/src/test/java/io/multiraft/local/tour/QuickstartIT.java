@@ -53,10 +53,7 @@ class QuickstartIT {
       assertThat(output())
           .as("first part without Kubernetes")
           .containsSubsequence("no Kubernetes", "put after", "Kubernetes v1.");
-      assertThat(
-              io.multiraft.examples.EtcdClient.greet(
-                  endpoint(), directory.resolve("state/clients/team-a")))
-          .isEqualTo("hello from Java");
+      assertThat(runJetcdExample()).contains("hello from Java\n");
       Optional<Path> kubectl = PluginUser.findKubectl();
       if (kubectl.isPresent() && PluginUser.isBuilt()) {
         new PluginUser(kubectl.get(), directory, output()).usesEveryCommand();
@@ -150,6 +147,29 @@ class QuickstartIT {
     return start(
         new ProcessBuilder(first.group(1), "--state-dir", directory.resolve("state").toString())
             .directory(Path.of("..").toRealPath().toFile()));
+  }
+
+  /** Runs the example from its source, with the Secret that the quickstart has written out. */
+  private String runJetcdExample() throws IOException, InterruptedException {
+    Path output = directory.resolve("example");
+    Process example =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "../examples/src/main/java/io/multiraft/examples/EtcdClient.java",
+                endpoint(),
+                directory.resolve("state/clients/team-a").toString())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertThat(example.waitFor(LONG.toSeconds(), TimeUnit.SECONDS)).isTrue();
+      return Files.readString(output);
+    } finally {
+      example.destroy();
+    }
   }
 
   private Process start(ProcessBuilder builder) throws IOException {

@@ -144,6 +144,7 @@ class TwoOperatorsIT {
 
   /** It goes on in the middle of whatever it did, with what it knew when it was stopped. */
   @Test
+  @Tag("long") // waits for leases to run out
   void onePausedForLongerThanItsLeaseEndsWithoutAWrite() throws Exception {
     soon()
         .until(
@@ -168,6 +169,7 @@ class TwoOperatorsIT {
 
   /** It still reaches the nodes, and knows no better than that one member is enough. */
   @Test
+  @Tag("long") // waits for leases to run out
   void oneThatCannotReachTheApiServerLeavesTheNodesAlone() throws Exception {
     wantVoters(1);
     awaitMembers(1);

@@ -1,8 +1,10 @@
-package io.multiraft.node;
+package io.multiraft.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -24,8 +26,14 @@ class ClassCyclesTest {
 
   @Test
   void fewClassesReferToEachOtherInACircle() {
-    ProductionClasses.load().forEach(this::add);
-    assertThat(uses).isNotEmpty();
+    new ClassFileImporter()
+        .withImportOption(new ImportOption.DoNotIncludeTests())
+        .withImportOption(location -> !location.contains("-tests.jar"))
+        .importPackages("io.multiraft")
+        .forEach(this::add);
+    assertThat(uses.keySet())
+        .extracting(JavaClass::getSimpleName)
+        .contains("Replica", "EtcdServer", "GroupReconciler");
     Set<JavaClass> left = new HashSet<>(uses.keySet());
     while (!left.isEmpty()) {
       JavaClass start = left.iterator().next();
