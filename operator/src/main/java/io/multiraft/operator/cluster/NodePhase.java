@@ -58,7 +58,7 @@ final class NodePhase {
         pods.stream()
             .flatMap(
                 pod ->
-                    addresses.resolve(pod, context.settings.port()).stream()
+                    addresses.resolve(pod, context.settings.node().port()).stream()
                         .map(address -> address.with(certificates.access(key)))
                         .map(address -> new PodTarget(pod.getMetadata().getName(), address)))
             .toList();

@@ -66,21 +66,23 @@ final class SettingsReader {
       ResourceRequirements resources) {
     RaftClusterSpec spec = cluster.getSpec();
     return new ClusterSettings(
-        cluster.getMetadata().getNamespace(),
-        cluster.getMetadata().getName(),
-        cluster.getMetadata().getUid(),
+        new ClusterSettings.Owner(
+            cluster.getMetadata().getNamespace(),
+            cluster.getMetadata().getName(),
+            cluster.getMetadata().getUid()),
         Math.max(spec.replicas(), runningReplicas(cluster, running)),
-        image(cluster, running, defaultImage),
-        spec.port(),
-        runningStorageSize(running).orElseGet(() -> storageSize(spec).toString()),
-        spec.storage().storageClassName(),
-        spec.storage().retention().whenDeleted().name(),
-        spec.storage().retention().whenScaled().name(),
-        resources,
-        spec.raft().heartbeatIntervalMillis(),
-        spec.raft().electionTimeoutMillis(),
-        spec.service().type().name(),
-        spec.service().annotations(),
+        new ClusterSettings.Node(
+            image(cluster, running, defaultImage),
+            spec.port(),
+            resources,
+            spec.raft().heartbeatIntervalMillis(),
+            spec.raft().electionTimeoutMillis()),
+        new ClusterSettings.Storage(
+            runningStorageSize(running).orElseGet(() -> storageSize(spec).toString()),
+            spec.storage().storageClassName(),
+            spec.storage().retention().whenDeleted().name(),
+            spec.storage().retention().whenScaled().name()),
+        new ClusterSettings.Service(spec.service().type().name(), spec.service().annotations()),
         spec.tls(),
         clientNamespaces(cluster));
   }

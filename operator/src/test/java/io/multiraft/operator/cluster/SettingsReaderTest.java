@@ -53,7 +53,7 @@ class SettingsReaderTest {
     if (running != null) {
       running.setStatus(new StatefulSetStatusBuilder().withReadyReplicas(ready).build());
     }
-    assertThat(SettingsReader.read(cluster, running, List.of(), "default").image())
+    assertThat(SettingsReader.read(cluster, running, List.of(), "default").node().image())
         .isEqualTo(expected);
   }
 
@@ -62,12 +62,12 @@ class SettingsReaderTest {
   void nodesOfANewClusterAskForSomethingAndThoseThatRunWithoutAreNotRestartedForIt() {
     RaftCluster cluster = cluster(3, null, null);
     ClusterSettings made = SettingsReader.read(cluster, null, List.of(), "image");
-    assertThat(made.resources().getRequests()).containsOnlyKeys("cpu", "memory");
-    assertThat(made.storageSize()).isEqualTo("10Gi");
+    assertThat(made.node().resources().getRequests()).containsOnlyKeys("cpu", "memory");
+    assertThat(made.storage().size()).isEqualTo("10Gi");
     StatefulSet running = NodeStatefulSet.build(made);
     assertThat(SettingsReader.read(cluster, running, List.of(), "image")).isEqualTo(made);
     running.getSpec().getTemplate().getSpec().getContainers().get(0).setResources(null);
-    assertThat(SettingsReader.read(cluster, running, List.of(), "image").resources())
+    assertThat(SettingsReader.read(cluster, running, List.of(), "image").node().resources())
         .isEqualTo(new ResourceRequirements());
   }
 
@@ -87,7 +87,7 @@ class SettingsReaderTest {
             Pod.class);
     ClusterSettings settings =
         SettingsReader.read(cluster(3, null, null), null, List.of(pod), "image");
-    assertThat(settings.resources().getRequests().isEmpty()).isEqualTo(!hasDefaults);
+    assertThat(settings.node().resources().getRequests().isEmpty()).isEqualTo(!hasDefaults);
   }
 
   /** A LimitRange or a webhook may have raised what they ask for. */
@@ -131,6 +131,6 @@ class SettingsReaderTest {
     ClusterSettings settings =
         SettingsReader.read(cluster(3, null, null), running, List.of(), "image");
     assertThat(settings.replicas()).isEqualTo(5);
-    assertThat(settings.storageSize()).isEqualTo("500Mi");
+    assertThat(settings.storage().size()).isEqualTo("500Mi");
   }
 }

@@ -107,7 +107,8 @@ public final class GroupLog implements MemberLog {
     }
     long termBefore = term(keepFromIndex - 1);
     staged.add(
-        StagedWrite.Housekeeping.of(new Compaction(groupId, false, keepFromIndex, termBefore, newest)));
+        StagedWrite.Housekeeping.of(
+            new Compaction(groupId, false, keepFromIndex, termBefore, newest)));
     snapshot = newest;
     dropBefore(keepFromIndex, termBefore);
   }
@@ -126,7 +127,8 @@ public final class GroupLog implements MemberLog {
           entries(firstIndex() + all.size(), lastIndex(), Long.MAX_VALUE, Integer.MAX_VALUE));
     }
     staged.add(
-        StagedWrite.Housekeeping.of(new TailRewritten(groupId, firstIndex(), entryIndex.previousTerm())));
+        StagedWrite.Housekeeping.of(
+            new TailRewritten(groupId, firstIndex(), entryIndex.previousTerm())));
     staged.add(new StagedWrite.Entries(this, firstIndex(), nextAppendId, all, true));
     truncate(firstIndex());
     for (LogEntry entry : all) {

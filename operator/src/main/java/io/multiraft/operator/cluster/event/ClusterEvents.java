@@ -122,7 +122,7 @@ public final class ClusterEvents {
         new ObjectMetaBuilder()
             .withNamespace(settings.namespace())
             .withName(settings.name())
-            .withUid(settings.uid())
+            .withUid(settings.owner().uid())
             .build());
     return cluster;
   }

@@ -37,7 +37,7 @@ final class ClaimOwnerStep {
   static Set<String> leavingWithVolumes(ClusterSettings settings, Set<String> pods) {
     Pattern ofNodes = Pattern.compile(Pattern.quote(settings.name()) + "-\\d+");
     return pods.stream()
-        .filter(pod -> settings.retainWhenScaled().equals(DELETE))
+        .filter(pod -> settings.storage().whenScaled().equals(DELETE))
         .filter(pod -> ofNodes.matcher(pod).matches() && !settings.podNames().contains(pod))
         .collect(Collectors.toSet());
   }
@@ -74,9 +74,9 @@ final class ClaimOwnerStep {
     // A StatefulSet that an earlier release of the operator made may be one.
     owners.removeIf(owner -> Set.of(CLUSTER, "StatefulSet").contains(owner.getKind()));
     String pod = claim.getMetadata().getName().substring(Names.DATA_VOLUME.length() + 1);
-    if (settings.retainWhenDeleted().equals(DELETE) && !leaving.contains(pod)) {
+    if (settings.storage().whenDeleted().equals(DELETE) && !leaving.contains(pod)) {
       owners.add(
-          new OwnerReferenceBuilder(Names.owner(CLUSTER, settings.name(), settings.uid()))
+          new OwnerReferenceBuilder(Names.owner(CLUSTER, settings.name(), settings.owner().uid()))
               .withController(null) // or the StatefulSet's controller would not touch the claim
               .build());
     }
@@ -86,7 +86,7 @@ final class ClaimOwnerStep {
   /** A pod that was scaled away, or a former cluster of this name: the claim goes with it. */
   private static boolean isLeaving(OwnerReference owner, ClusterSettings settings) {
     return owner.getKind().equals("Pod")
-        || (owner.getKind().equals(CLUSTER) && !owner.getUid().equals(settings.uid()));
+        || (owner.getKind().equals(CLUSTER) && !owner.getUid().equals(settings.owner().uid()));
   }
 
   private void write(PersistentVolumeClaim claim, Set<OwnerReference> owners) {

@@ -87,7 +87,7 @@ public final class ClusterObjects {
    */
   public Optional<Obstacle> setClaimOwners(
       ClusterSettings settings, boolean paused, Context<RaftCluster> context) {
-    if (paused && settings.retainWhenDeleted().equals(ClaimOwnerStep.DELETE)) {
+    if (paused && settings.storage().whenDeleted().equals(ClaimOwnerStep.DELETE)) {
       return Optional.empty();
     }
     try {

@@ -61,7 +61,7 @@ public final class NetworkPolicies {
         .withFrom(peers)
         .addNewPort()
         .withProtocol("TCP")
-        .withNewPort(settings.port())
+        .withNewPort(settings.node().port())
         .endPort()
         .endIngress()
         .endSpec()

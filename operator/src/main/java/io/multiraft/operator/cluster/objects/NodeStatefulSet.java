@@ -140,17 +140,17 @@ public final class NodeStatefulSet {
   private static Container container(ClusterSettings settings) {
     return new ContainerBuilder()
         .withName(Names.CONTAINER)
-        .withImage(settings.image())
+        .withImage(settings.node().image())
         .withImagePullPolicy("IfNotPresent")
         .withTerminationMessagePath("/dev/termination-log")
         .withTerminationMessagePolicy("FallbackToLogsOnError")
         .addNewPort()
         .withName(Names.PORT_NAME)
-        .withContainerPort(settings.port())
+        .withContainerPort(settings.node().port())
         .withProtocol("TCP")
         .endPort()
         .withEnv(environment(settings))
-        .withResources(settings.resources())
+        .withResources(settings.node().resources())
         .withNewSecurityContext()
         .withAllowPrivilegeEscalation(false)
         .withPrivileged(false)
@@ -159,9 +159,9 @@ public final class NodeStatefulSet {
         .withDrop("ALL")
         .endCapabilities()
         .endSecurityContext()
-        .withStartupProbe(probe("/livez", settings.port(), 2, 5, STARTUP_PROBES))
-        .withLivenessProbe(probe("/livez", settings.port(), 10, 5, 3))
-        .withReadinessProbe(probe("/readyz", settings.port(), 2, 2, 2))
+        .withStartupProbe(probe("/livez", settings.node().port(), 2, 5, STARTUP_PROBES))
+        .withLivenessProbe(probe("/livez", settings.node().port(), 10, 5, 3))
+        .withReadinessProbe(probe("/readyz", settings.node().port(), 2, 2, 2))
         .withVolumeMounts(mounts(settings))
         .build();
   }
@@ -205,7 +205,7 @@ public final class NodeStatefulSet {
             + "."
             + settings.namespace()
             + ".svc:"
-            + settings.port();
+            + settings.node().port();
     List<EnvVar> variables = new ArrayList<>();
     Collections.addAll(
         variables,
@@ -213,7 +213,7 @@ public final class NodeStatefulSet {
         field("MULTIRAFT_NAME", "metadata.name"),
         field("MULTIRAFT_ORDINAL", "metadata.labels['" + Names.POD_INDEX_LABEL + "']"),
         value("MULTIRAFT_DATA", DATA_DIRECTORY),
-        value("MULTIRAFT_LISTEN", "0.0.0.0:" + settings.port()),
+        value("MULTIRAFT_LISTEN", "0.0.0.0:" + settings.node().port()),
         value("MULTIRAFT_ADVERTISE", advertised),
         value("MULTIRAFT_TOKEN_FILE", TOKEN_DIRECTORY + "/" + Names.TOKEN_KEY),
         value("MULTIRAFT_CLUSTER_NAMESPACE", settings.namespace()));
@@ -224,8 +224,8 @@ public final class NodeStatefulSet {
         value("MULTIRAFT_PROXY_TRUSTED", "127.0.0.0/8"),
         value(
             "MULTIRAFT_ELECTION_TIMEOUT_MILLIS",
-            Integer.toString(settings.electionTimeoutMillis())),
-        value("MULTIRAFT_HEARTBEAT_MILLIS", Integer.toString(settings.heartbeatMillis())),
+            Integer.toString(settings.node().electionTimeoutMillis())),
+        value("MULTIRAFT_HEARTBEAT_MILLIS", Integer.toString(settings.node().heartbeatMillis())),
         value("MULTIRAFT_SHUTDOWN_TIMEOUT_MILLIS", Integer.toString(SHUTDOWN_TIMEOUT_MILLIS)));
     return variables;
   }
@@ -307,9 +307,9 @@ public final class NodeStatefulSet {
         .withNewSpec()
         .withAccessModes("ReadWriteOnce")
         .withVolumeMode("Filesystem")
-        .withStorageClassName(settings.storageClassName())
+        .withStorageClassName(settings.storage().className())
         .withNewResources()
-        .withRequests(Map.of("storage", new Quantity(settings.storageSize())))
+        .withRequests(Map.of("storage", new Quantity(settings.storage().size())))
         .endResources()
         .endSpec()
         .build();

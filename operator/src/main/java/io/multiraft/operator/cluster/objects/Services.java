@@ -28,7 +28,7 @@ public final class Services {
         .withSessionAffinity("None")
         .withInternalTrafficPolicy("Cluster")
         .withSelector(Names.selector(settings.name()))
-        .withPorts(port(settings.port()))
+        .withPorts(port(settings.node().port()))
         .endSpec()
         .build();
   }
@@ -36,10 +36,10 @@ public final class Services {
   /** What clients talk to: any ready node. */
   public static Service clientService(ClusterSettings settings) {
     ObjectMeta metadata = settings.metadata(settings.name());
-    if (!settings.serviceAnnotations().isEmpty()) {
-      metadata.setAnnotations(settings.serviceAnnotations());
+    if (!settings.service().annotations().isEmpty()) {
+      metadata.setAnnotations(settings.service().annotations());
     }
-    return service(metadata, settings.serviceType(), settings.name(), settings.port());
+    return service(metadata, settings.service().type(), settings.name(), settings.node().port());
   }
 
   /** A Service in front of all ready nodes of a cluster. */

@@ -69,11 +69,11 @@ public final class TemplateHash {
    */
   static String hash(ClusterSettings settings, PodSettings additions) {
     Map<String, Object> asked = new TreeMap<>();
-    asked.put("image", settings.image());
-    asked.put("port", settings.port());
-    asked.put("resources", settings.resources());
-    asked.put("heartbeatMillis", settings.heartbeatMillis());
-    asked.put("electionTimeoutMillis", settings.electionTimeoutMillis());
+    asked.put("image", settings.node().image());
+    asked.put("port", settings.node().port());
+    asked.put("resources", settings.node().resources());
+    asked.put("heartbeatMillis", settings.node().heartbeatMillis());
+    asked.put("electionTimeoutMillis", settings.node().electionTimeoutMillis());
     asked.put("tls", settings.tls().mode());
     asked.put("tlsSecret", settings.tls().secretName());
     JsonNode pod = JSON.valueToTree(additions);

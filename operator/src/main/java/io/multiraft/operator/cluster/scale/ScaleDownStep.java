@@ -116,7 +116,7 @@ public final class ScaleDownStep {
         surplus,
         returning,
         surplus.isEmpty() ? List.of() : tooLarge(key, wanted, views),
-        othersInSight && RETAIN.equals(settings.retainWhenScaled()));
+        othersInSight && RETAIN.equals(settings.storage().whenScaled()));
   }
 
   private List<String> tooLarge(ClusterKey key, int wanted, List<NodeView> views) {

@@ -69,7 +69,8 @@ class ClaimOwnerStepTest {
         .map(
             kind ->
                 kind.equals("RaftCluster")
-                    ? new OwnerReferenceBuilder(Names.owner(kind, settings.name(), settings.uid()))
+                    ? new OwnerReferenceBuilder(
+                            Names.owner(kind, settings.name(), settings.owner().uid()))
                         .withController(null)
                         .build()
                     : new OwnerReferenceBuilder()

@@ -88,11 +88,6 @@ final class WorkerPool implements Executor, AutoCloseable {
     }
   }
 
-  /** Number of stuck workers that have been replaced. */
-  synchronized int replacedWorkers() {
-    return replaced;
-  }
-
   /**
    * Ends the workers after the queued tasks, except stuck ones. Later tasks are dropped, since the
    * node is stopping.

@@ -241,7 +241,7 @@ public final class NuRaftMembership {
 
   /** Number of entries that a server may lack when it is promoted. */
   int maxLagEntries() {
-    return config.maxPromotionLagEntries();
+    return config.limits().maxPromotionLagEntries();
   }
 
   long heartbeatNanos() {

@@ -263,7 +263,7 @@ final class ReplicaStatus {
     return new MemberProgress(
         peer.serverId(),
         !silent && isNodeResponding.test(peer.serverId()),
-        committed - peer.matchIndex() <= raftConfig.maxPromotionLagEntries(),
+        committed - peer.matchIndex() <= raftConfig.limits().maxPromotionLagEntries(),
         peer.matchIndex());
   }
 

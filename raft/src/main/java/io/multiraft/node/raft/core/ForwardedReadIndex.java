@@ -36,7 +36,7 @@ final class ForwardedReadIndex {
 
   /** Adds a read. */
   void add(long readId) {
-    if (waiting >= state.config().maxPendingReads()) {
+    if (waiting >= state.config().limits().maxPendingReads()) {
       state.outbox().answerRead(new ReadResult.Failed(readId));
     } else {
       waiting++;

@@ -61,7 +61,7 @@ final class Leadership {
         state.term());
     this.state = state;
     this.config = state.config();
-    reads = new ReadIndexRounds(config.maxPendingReads());
+    reads = new ReadIndexRounds(config.limits().maxPendingReads());
     replication = new Replication(state);
     quiescence = new LeaderQuiescence(state, replication);
     transfer = new LeadershipTransfer(state, replication);
@@ -118,7 +118,7 @@ final class Leadership {
               entry.payloadCrc(),
               entry.payload());
     }
-    if (!uncommitted.hasRoom(bytes, config.maxUncommittedBytes())) {
+    if (!uncommitted.hasRoom(bytes, config.limits().maxUncommittedBytes())) {
       return new Proposal.Overloaded();
     }
     long firstIndex = nextIndex();
@@ -226,7 +226,7 @@ final class Leadership {
     }
     if (state.membership().hasNuRaftServer()) {
       if (readsThroughLog == null) {
-        readsThroughLog = new ReadIndexThroughLog(config.maxPendingReads());
+        readsThroughLog = new ReadIndexThroughLog(config.limits().maxPendingReads());
       }
       return readsThroughLog.add(reader, state.log().lastIndex());
     }

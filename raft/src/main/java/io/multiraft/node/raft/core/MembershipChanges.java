@@ -95,7 +95,7 @@ final class MembershipChanges {
     RaftConfig config = state.config();
     if (!replication.isLive(serverId)
         || match < state.log().firstIndex() - 1
-        || committed - match > config.maxPromotionLagEntries()) {
+        || committed - match > config.limits().maxPromotionLagEntries()) {
       return false;
     }
     if (committed <= match) {
@@ -105,11 +105,11 @@ final class MembershipChanges {
     long bytes = 0;
     int found = 0;
     for (LogEntry entry :
-        state.log().entries(match + 1, committed, config.maxPromotionLagBytes(), lag)) {
+        state.log().entries(match + 1, committed, config.limits().maxPromotionLagBytes(), lag)) {
       bytes += entry.payload().length;
       found++;
     }
-    return found == lag && bytes <= config.maxPromotionLagBytes();
+    return found == lag && bytes <= config.limits().maxPromotionLagBytes();
   }
 
   /** A node can be known to have ended before its members are missed. */

@@ -120,15 +120,15 @@ final class Progress {
   }
 
   /** Whether one more request with entries may be sent. */
-  boolean canSendEntries(RaftConfig limits, long now) {
+  boolean canSendEntries(RaftConfig config, long now) {
     if (maxBatchBytes < 0 || now - pausedUntilNanos < 0) {
       return false;
     }
     if (mode != Mode.STREAM) {
       return mode == Mode.PROBE && inFlightMessages == 0;
     }
-    return inFlightMessages < limits.maxInFlightMessages()
-        && inFlightBytes < limits.maxInFlightBytes();
+    return inFlightMessages < config.limits().maxInFlightMessages()
+        && inFlightBytes < config.limits().maxInFlightBytes();
   }
 
   /**

@@ -11,15 +11,6 @@ import java.time.Duration;
  *     each other sixteen times as long
  * @param electionSpreadNanos maximum random addition
  * @param heartbeatNanos how often an idle leader sends heartbeats
- * @param maxInFlightMessages unanswered requests with entries for each follower
- * @param maxInFlightBytes unanswered payload bytes for each follower; one request is always allowed
- * @param maxAppendBytes payload bytes in one request; one entry is always allowed
- * @param maxAppendEntries entries in one request
- * @param maxUncommittedBytes bytes of uncommitted entries (payload plus 32 each) that a leader
- *     accepts; one proposal is always allowed
- * @param maxPendingReads pending reads in one member
- * @param maxPromotionLagEntries committed entries that a learner may lack when it becomes a voter
- * @param maxPromotionLagBytes payload bytes that it may lack
  * @param quiesceAfterNanos idle time after which a group becomes quiescent, 0 for never. Requires a
  *     runtime that monitors nodes, see {@link RaftCore#setNodeReachable}
  * @param leaseReads whether a leader answers reads without contacting a quorum while its lease
@@ -32,30 +23,15 @@ public record RaftConfig(
     long electionTimeoutNanos,
     long electionSpreadNanos,
     long heartbeatNanos,
-    int maxInFlightMessages,
-    long maxInFlightBytes,
-    long maxAppendBytes,
-    int maxAppendEntries,
-    long maxUncommittedBytes,
-    int maxPendingReads,
-    int maxPromotionLagEntries,
-    long maxPromotionLagBytes,
+    RaftLimits limits,
     long quiesceAfterNanos,
     boolean leaseReads,
     int maxClockDriftPercent) {
   private static final int MAX_CLOCK_DRIFT_PERCENT = 40;
 
   public RaftConfig {
-    requirePositive(electionSpreadNanos, "electionSpreadNanos");
-    requirePositive(heartbeatNanos, "heartbeatNanos");
-    requirePositive(maxInFlightMessages, "maxInFlightMessages");
-    requirePositive(maxInFlightBytes, "maxInFlightBytes");
-    requirePositive(maxAppendBytes, "maxAppendBytes");
-    requirePositive(maxAppendEntries, "maxAppendEntries");
-    requirePositive(maxUncommittedBytes, "maxUncommittedBytes");
-    requirePositive(maxPendingReads, "maxPendingReads");
-    requirePositive(maxPromotionLagEntries, "maxPromotionLagEntries");
-    requirePositive(maxPromotionLagBytes, "maxPromotionLagBytes");
+    RaftLimits.requirePositive(electionSpreadNanos, "electionSpreadNanos");
+    RaftLimits.requirePositive(heartbeatNanos, "heartbeatNanos");
     if (quiesceAfterNanos < 0) {
       throw new IllegalArgumentException("quiesceAfterNanos must not be negative");
     }
@@ -73,32 +49,8 @@ public record RaftConfig(
   /**
    * Without quiescence and lease reads, and with a random addition of up to one election timeout.
    */
-  public RaftConfig(
-      long electionTimeoutNanos,
-      long heartbeatNanos,
-      int maxInFlightMessages,
-      long maxInFlightBytes,
-      long maxAppendBytes,
-      int maxAppendEntries,
-      long maxUncommittedBytes,
-      int maxPendingReads,
-      int maxPromotionLagEntries,
-      long maxPromotionLagBytes) {
-    this(
-        electionTimeoutNanos,
-        electionTimeoutNanos,
-        heartbeatNanos,
-        maxInFlightMessages,
-        maxInFlightBytes,
-        maxAppendBytes,
-        maxAppendEntries,
-        maxUncommittedBytes,
-        maxPendingReads,
-        maxPromotionLagEntries,
-        maxPromotionLagBytes,
-        0,
-        false,
-        0);
+  public RaftConfig(long electionTimeoutNanos, long heartbeatNanos, RaftLimits limits) {
+    this(electionTimeoutNanos, electionTimeoutNanos, heartbeatNanos, limits, 0, false, 0);
   }
 
   /** Returns the same configuration with quiescence after this idle time. */
@@ -107,35 +59,15 @@ public record RaftConfig(
         electionTimeoutNanos,
         electionSpreadNanos,
         heartbeatNanos,
-        maxInFlightMessages,
-        maxInFlightBytes,
-        maxAppendBytes,
-        maxAppendEntries,
-        maxUncommittedBytes,
-        maxPendingReads,
-        maxPromotionLagEntries,
-        maxPromotionLagBytes,
+        limits,
         idle.toNanos(),
         leaseReads,
         maxClockDriftPercent);
   }
 
-  /**
-   * Returns a configuration with default limits. Requests stay below the 256 KiB allowed for a
-   * frame on a shared connection (wire protocol, section 12.4).
-   */
+  /** Returns a configuration with default limits. */
   public static RaftConfig of(Duration electionTimeout, Duration heartbeat) {
-    return new RaftConfig(
-        electionTimeout.toNanos(),
-        heartbeat.toNanos(),
-        64,
-        8 << 20,
-        200 << 10,
-        1_000,
-        64 << 20,
-        10_000,
-        1_000,
-        4 << 20);
+    return new RaftConfig(electionTimeout.toNanos(), heartbeat.toNanos(), RaftLimits.DEFAULT);
   }
 
   /** Returns the same configuration with this longest election timeout. */
@@ -144,14 +76,7 @@ public record RaftConfig(
         electionTimeoutNanos,
         longest.toNanos() - electionTimeoutNanos,
         heartbeatNanos,
-        maxInFlightMessages,
-        maxInFlightBytes,
-        maxAppendBytes,
-        maxAppendEntries,
-        maxUncommittedBytes,
-        maxPendingReads,
-        maxPromotionLagEntries,
-        maxPromotionLagBytes,
+        limits,
         quiesceAfterNanos,
         leaseReads,
         maxClockDriftPercent);
@@ -163,14 +88,7 @@ public record RaftConfig(
         electionTimeoutNanos,
         electionSpreadNanos,
         heartbeatNanos,
-        maxInFlightMessages,
-        maxInFlightBytes,
-        maxAppendBytes,
-        maxAppendEntries,
-        maxUncommittedBytes,
-        maxPendingReads,
-        maxPromotionLagEntries,
-        maxPromotionLagBytes,
+        limits,
         quiesceAfterNanos,
         true,
         clockDriftPercent);
@@ -183,11 +101,5 @@ public record RaftConfig(
    */
   long leaseNanos() {
     return electionTimeoutNanos / 100 * (100 - 2 * maxClockDriftPercent);
-  }
-
-  private static void requirePositive(long value, String name) {
-    if (value <= 0) {
-      throw new IllegalArgumentException(name + " must be positive, not " + value);
-    }
   }
 }

@@ -316,8 +316,8 @@ final class Replication {
         .entries(
             peer.nextIndex(),
             toIndex,
-            peer.batchBytes(config.maxAppendBytes()),
-            config.maxAppendEntries());
+            peer.batchBytes(config.limits().maxAppendBytes()),
+            config.limits().maxAppendEntries());
   }
 
   /** The previous entry is one that the follower has, so it can answer at once. */
@@ -325,7 +325,7 @@ final class Replication {
     boolean compacted = peer.matchIndex() < state.log().firstIndex() - 1;
     long correlation = append(peer.serverId(), compacted ? 0 : peer.matchIndex(), List.of());
     peer.sentHeartbeat(
-        correlation, state.commitIndex(), state.nowNanos(), config.maxInFlightMessages());
+        correlation, state.commitIndex(), state.nowNanos(), config.limits().maxInFlightMessages());
   }
 
   private long append(int serverId, long prevIndex, List<LogEntry> entries) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
@@ -25,8 +26,15 @@ class WorkerPoolTest {
 
   @Test
   void replacesStuckWorkersUpToLimit() throws Exception {
+    List<Thread> threads = new CopyOnWriteArrayList<>();
+    ThreadFactory counting =
+        task -> {
+          Thread thread = DAEMONS.newThread(task);
+          threads.add(thread);
+          return thread;
+        };
     try (WorkerPool pool =
-        new WorkerPool("test", DAEMONS, 2, MAX_REPLACEMENTS, STUCK_NANOS, fatal::add)) {
+        new WorkerPool("test", counting, 2, MAX_REPLACEMENTS, STUCK_NANOS, fatal::add)) {
       CountDownLatch release = new CountDownLatch(1);
       Semaphore blocked = new Semaphore(0);
       Semaphore done = new Semaphore(0);
@@ -48,14 +56,16 @@ class WorkerPoolTest {
       await(blocked, 2);
       pool.replaceStuck(Long.MAX_VALUE / 2);
       await(blocked, 1);
-      assertThat(pool.replacedWorkers()).isEqualTo(MAX_REPLACEMENTS);
+      assertThat(threads).hasSize(2 + MAX_REPLACEMENTS);
       pool.replaceStuck(Long.MAX_VALUE / 2);
-      assertThat(pool.replacedWorkers()).as("the limit").isEqualTo(MAX_REPLACEMENTS);
+      assertThat(threads).as("the limit").hasSize(2 + MAX_REPLACEMENTS);
       assertThat(done.availablePermits()).as("nobody is left for the next task").isZero();
 
       release.countDown();
       await(done, 1);
-      Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> pool.replacedWorkers() == 0);
+      Awaitility.await()
+          .atMost(60, TimeUnit.SECONDS)
+          .until(() -> threads.stream().filter(Thread::isAlive).count() == 2);
       pool.execute(done::release);
       await(done, 1);
       assertThat(fatal).isEmpty();

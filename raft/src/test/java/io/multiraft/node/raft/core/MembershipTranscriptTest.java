@@ -123,14 +123,7 @@ class MembershipTranscriptTest {
         new RaftConfig(
             CONFIG.electionTimeoutNanos(),
             CONFIG.heartbeatNanos(),
-            8,
-            1_000,
-            1_000,
-            10,
-            1_000,
-            10,
-            3,
-            20);
+            new RaftLimits(8, 1_000, 1_000, 10, 1_000, 10, 3, 20));
     Scenario s =
         new Scenario(config, List.of(Scenario.voter(1), Scenario.voter(2), server(3, 1, true)));
     s.elect(1);
@@ -165,7 +158,7 @@ class MembershipTranscriptTest {
   @Test
   void promotesLearnerWithAllCommittedEntries() {
     Scenario s = withLearner();
-    s.propose(1, CONFIG.maxPromotionLagEntries() + 500);
+    s.propose(1, CONFIG.limits().maxPromotionLagEntries() + 500);
     assertThat(s.change(1, new Promote(4))).isInstanceOf(MembershipResult.Started.class);
   }
 

@@ -19,14 +19,8 @@ class ReplicationTranscriptTest {
     return new RaftConfig(
         Scenario.ELECTION.toNanos(),
         Scenario.HEARTBEAT.toNanos(),
-        messages,
-        1_000_000,
-        1_000_000,
-        entries,
-        uncommittedBytes,
-        100,
-        1_000,
-        1_000_000);
+        new RaftLimits(
+            messages, 1_000_000, 1_000_000, entries, uncommittedBytes, 100, 1_000, 1_000_000));
   }
 
   private static Scenario of(int voters, RaftConfig limits) {

@@ -120,14 +120,7 @@ record SimProfile(
         new RaftConfig(
                 Duration.ofMillis(100).toNanos(),
                 Duration.ofMillis(20).toNanos(),
-                8,
-                400,
-                128,
-                lonelyLeaders ? 1 : 10,
-                3_000,
-                40,
-                20,
-                300)
+                new RaftLimits(8, 400, 128, lonelyLeaders ? 1 : 10, 3_000, 40, 20, 300))
             .withQuiescenceAfter(Duration.ofMillis(150));
     return leaseReads ? config.withLeaseReads(LEASE_DRIFT_PERCENT) : config;
   }
