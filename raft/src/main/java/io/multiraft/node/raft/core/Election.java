@@ -342,13 +342,22 @@ final class Election {
         !removed
             && (!mayHaveLeader() || (isNuRaft && state.isCatchingUp()))
             // A NuRaft server takes a denial for a live leader, so accept any log from it.
-            && (isNuRaft || isUpToDate(request.lastLogTerm(), request.lastLogIndex()));
+            && (isNuRaft || isUpToDate(request.lastLogTerm(), request.lastLogIndex()))
+            && (isNuRaft || !wouldSplitVotes(request));
     long nextIndex = accepted ? state.log().lastIndex() + 1 : denial(fromServerId, request);
     return new PreVoteResponse(
         request.correlation(),
         request.term(),
         accepted,
         removed ? PreVoteResponse.REMOVED : nextIndex);
+  }
+
+  /**
+   * Whether the sender would campaign in a term in which this member is a candidate already. This
+   * member's vote request is on its way there.
+   */
+  private boolean wouldSplitVotes(PreVoteRequest request) {
+    return state.role() == Role.CANDIDATE && request.term() < state.term();
   }
 
   /** A member that has not joined yet knows no other server, so any of them may be one. */

@@ -79,6 +79,31 @@ class ElectionTranscriptTest {
     assertThat(s.core(2).role()).isEqualTo(Role.LEADER);
   }
 
+  /**
+   * Responses and requests use two connections, so a granted pre-vote could overtake its vote
+   * request.
+   */
+  @Test
+  void candidateDeniesPreVoteForItsOwnTerm() {
+    Scenario s = Scenario.of(3);
+    s.isolate(3);
+    s.timeout(2);
+    s.exchange(2, 1);
+    assertThat(s.core(2).role()).isEqualTo(Role.CANDIDATE);
+    s.fresh();
+    s.inject(1, 2, new PreVoteRequest(50, 0, 0, 0, 0));
+    s.note("a member of its term asks for the next one, because this election has failed");
+    s.inject(1, 2, new PreVoteRequest(51, 1, 0, 0, 0));
+    s.expect(
+        """
+        1 -> 2 pre-vote? term 0, log 0/0
+        2 -> 1 pre-vote no
+        # a member of its term asks for the next one, because this election has failed
+        1 -> 2 pre-vote? term 1, log 0/0
+        2 -> 1 pre-vote yes
+        """);
+  }
+
   @Test
   void returningMemberDoesNotDisruptLeader() {
     Scenario s = Scenario.of(3);
