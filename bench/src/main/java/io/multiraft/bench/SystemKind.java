@@ -140,7 +140,7 @@ enum SystemKind {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     Path options = home.resolve("node/src/main/jib/usr/lib/multiraft");
     command.add("@" + options.resolve("java.options"));
-    command.add("-XX:Flags=" + options.resolve("java.flags"));
+    command.add("-XX:Flags=" + bench.resolve("java.flags"));
     command.add("-Dlogback.configurationFile=bench-logback.xml");
     if (this == JRAFT) {
       command.addAll(OLD_NETTY);

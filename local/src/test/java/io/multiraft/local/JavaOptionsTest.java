@@ -26,6 +26,7 @@ class JavaOptionsTest {
     NODE + ", MaxRAMPercentage, 50.0",
     NODE + ", ExitOnOutOfMemoryError, true",
     NODE + ", UseTransparentHugePages, true",
+    NODE + ", InlineSmallCode, 500",
     "../operator/src/main/jib/usr/bin/multiraft-operator, MaxRAMPercentage, 60.0",
     "../operator/src/main/jib/usr/bin/multiraft-operator, TieredStopAtLevel, 1",
     "../operator/src/main/jib/usr/bin/multiraft-uninstall, TieredStopAtLevel, 1",
@@ -38,6 +39,7 @@ class JavaOptionsTest {
   @CsvSource({
     NODE + ", -XX:MaxRAMPercentage=30, MaxRAMPercentage, 30.0",
     NODE + ", -XX:-UseTransparentHugePages, UseTransparentHugePages, false",
+    NODE + ", -XX:InlineSmallCode=2500, InlineSmallCode, 2500",
     NODE + ", -XX:+UseParallelGC, UseParallelGC, true",
     "../operator/src/main/jib/usr/bin/multiraft-operator, -XX:MaxRAMPercentage=30, MaxRAMPercentage, 30.0",
     "../operator/src/main/jib/usr/bin/multiraft-operator, -XX:TieredStopAtLevel=4, TieredStopAtLevel, 4",
