@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -62,7 +63,8 @@ final class Faults implements Interceptor {
 
   /** The first call that begins with these words takes effect, and its answer is lost. */
   static Faults answerLost(String call) {
-    return new Faults(0, any -> any.startsWith(call), true, Faults::none);
+    AtomicBoolean seen = new AtomicBoolean();
+    return new Faults(0, any -> any.startsWith(call) && !seen.getAndSet(true), true, Faults::none);
   }
 
   /**
@@ -113,10 +115,13 @@ final class Faults implements Interceptor {
     }
     calls.add(what);
     int number = calls.size();
-    if (killAt == 0 && isLast.test(what)) {
+    boolean last = isLast.test(what);
+    // It must not slip out while an earlier one waits for its answer: it may never be made again.
+    boolean diesAtOnce = last && killAt != 0;
+    if (last) {
       killAt = number;
     }
-    if (number == killAt && !afterTheAnswer) {
+    if (diesAtOnce || (number == killAt && !afterTheAnswer)) {
       dead = true;
       throw new IllegalStateException("the operator dies before call " + number + ": " + what);
     }
