@@ -211,7 +211,8 @@ class PageIT {
     assertThat(stored.restored()).isEmpty();
     page.eval("document.querySelector('#dialog [name=name]').value = 'ledger-restored'");
     page.click("#dialog [type=submit]");
-    awaitText("body", "RaftGroup ledger-restored was created");
+    // not innerText: the message is shown for some seconds only
+    page.await("document.querySelector('#said').textContent.includes('restored was created')");
     assertThat(stored.restored()).containsExactly("older of ledger.payments as ledger-restored");
   }
 
