@@ -164,6 +164,9 @@ class FromEtcdIT {
       assertThatAllGoesOn(user, cache, writer, 4);
       report("from etcd to a group", writer);
       beginWithAFileInTheStorage(snapshot);
+      resources.create(RaftGroup.class, "uploaded", ON_DEMO + ",\"restoreFrom\":{\"upload\":true}");
+      awaitReason("uploaded", "WaitingForUpload");
+      assertThat(kubectlRaft("import", "uploaded", snapshot)).contains("uploaded is ready at ");
 
       kubernetes.stopApiServer();
       Path back = directory.resolve("back.db");

@@ -53,7 +53,7 @@ class QuickstartIT {
       assertThat(output())
           .as("first part without Kubernetes")
           .containsSubsequence("no Kubernetes", "put after", "Kubernetes v1.");
-      assertThat(runJetcdExample()).contains("hello from Java\n");
+      assertThat(runJetcdExample().lines()).contains("hello from Java");
       Optional<Path> kubectl = PluginUser.findKubectl();
       if (kubectl.isPresent() && PluginUser.isBuilt()) {
         new PluginUser(kubectl.get(), directory, output()).usesEveryCommand();
