@@ -342,8 +342,9 @@ final class Election {
         !removed
             && (!mayHaveLeader() || (isNuRaft && state.isCatchingUp()))
             // A NuRaft server takes a denial for a live leader, so accept any log from it.
-            && (isNuRaft || isUpToDate(request.lastLogTerm(), request.lastLogIndex()))
-            && (isNuRaft || !wouldSplitVotes(request));
+            && (isNuRaft
+                || (isUpToDate(request.lastLogTerm(), request.lastLogIndex())
+                    && !wouldSplitVotes(request)));
     long nextIndex = accepted ? state.log().lastIndex() + 1 : denial(fromServerId, request);
     return new PreVoteResponse(
         request.correlation(),
