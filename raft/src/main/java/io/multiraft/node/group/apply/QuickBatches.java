@@ -14,8 +14,14 @@ final class QuickBatches {
 
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** How many batches go to the workers after a slow one. */
-  static final int BATCHES_AFTER_SLOW = 1_000;
+  /**
+   * After a slow batch, one goes to the workers for each such time that it took. A slow state
+   * machine thus delays the loop by this much for a batch on average, and a quick one whose thread
+   * was only preempted soon returns.
+   */
+  private static final long NANOS_PER_WORKER_BATCH = TimeUnit.MICROSECONDS.toNanos(50);
+
+  private static final int MAX_WORKER_BATCHES = 1_000;
 
   private int batchesForWorkers;
 
@@ -33,7 +39,7 @@ final class QuickBatches {
   /** A batch took this long on the event loop. */
   void took(long nanos) {
     if (nanos > SLOW_NANOS) {
-      batchesForWorkers = BATCHES_AFTER_SLOW;
+      batchesForWorkers = (int) Math.min(MAX_WORKER_BATCHES, nanos / NANOS_PER_WORKER_BATCH);
     }
   }
 }

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs tasks and callbacks of the applier one at a time, in the order that each test needs. */
 class ApplierTest {
@@ -120,14 +122,15 @@ class ApplierTest {
   }
 
   /** Otherwise one group would delay all others of its event loop. */
-  @Test
-  void leavesBatchesToWorkersAfterSlowOne() {
+  @ParameterizedTest
+  @CsvSource({"2, 40", "20, 400", "2000, 1000"})
+  void leavesBatchesToWorkersAfterSlowOne(int millis, int batches) {
     quick = true;
-    nanosBetweenLooks = TimeUnit.MILLISECONDS.toNanos(2);
-    for (int i = 0; i < QuickBatches.BATCHES_AFTER_SLOW + 2; i++) {
+    nanosBetweenLooks = TimeUnit.MILLISECONDS.toNanos(millis);
+    for (int i = 0; i < batches + 2; i++) {
       log.add("x");
       applier.committed(log.size());
-      boolean onLoop = i == 0 || i > QuickBatches.BATCHES_AFTER_SLOW;
+      boolean onLoop = i == 0 || i > batches;
       assertThat(poolTasks).as("tasks for batch " + i).hasSize(onLoop ? 0 : 1);
       settle();
     }
