@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.IntFunction;
 
 /**
  * What one event loop writes in one turn: everything that its groups have staged, and meta records.
@@ -21,6 +22,7 @@ public final class Batch {
   private int[] callbackPositions = new int[8];
 
   private int[] bodyOffsets = {};
+  private byte[] buffer;
 
   /**
    * @param executor completes the batch: the event loop that owns its groups
@@ -78,8 +80,17 @@ public final class Batch {
     return false;
   }
 
-  /** Encodes the records. Called by the submitting thread, to spare the writer's. */
+  /** Encodes the records into a new array. */
   EncodedBatch encode() {
+    return encode(byte[]::new);
+  }
+
+  /**
+   * Encodes the records. Called by the submitting thread, to spare the writer's.
+   *
+   * @param buffers returns an array of at least the given size
+   */
+  EncodedBatch encode(IntFunction<byte[]> buffers) {
     long recordBytes = 0;
     long copiedBytes = 0;
     for (StagedWrite write : staged) {
@@ -87,13 +98,19 @@ public final class Batch {
       copiedBytes += write.copiedBytes();
     }
     int padding = EncodedBatch.paddedLength(recordBytes) - (int) recordBytes;
-    EncodedBatch.Builder body = new EncodedBatch.Builder((int) copiedBytes + padding);
+    buffer = buffers.apply((int) copiedBytes + padding);
+    EncodedBatch.Builder body = new EncodedBatch.Builder(buffer);
     bodyOffsets = new int[staged.size()];
     for (int i = 0; i < bodyOffsets.length; i++) {
       bodyOffsets[i] = body.length();
       staged.get(i).encode(body);
     }
     return body.build();
+  }
+
+  /** The array that it was encoded into. */
+  byte[] buffer() {
+    return buffer;
   }
 
   /** Updates the state of the log, now that the body is written at this log offset. */

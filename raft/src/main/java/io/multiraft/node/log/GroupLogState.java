@@ -33,8 +33,10 @@ final class GroupLogState {
 
   private SegmentContents.Entries entriesInSegment;
 
-  /** {@link LogState} has noted the group in this period. */
+  /** {@link LogState} has noted the group in this period, and for this segment. */
   private long notedPeriod = -1;
+
+  private SegmentContents notedSegment;
 
   GroupLogState(GroupCreated creation, long stateOffset) {
     this.creation = creation;
@@ -105,6 +107,15 @@ final class GroupLogState {
     boolean first = notedPeriod != period;
     notedPeriod = period;
     return first;
+  }
+
+  /** Returns whether the group has not been noted for this segment, the newest one. */
+  boolean isFirstIn(SegmentContents newest) {
+    if (notedSegment == newest) {
+      return false;
+    }
+    notedSegment = newest;
+    return true;
   }
 
   void setHardState(HardState next) {

@@ -40,7 +40,7 @@ final class LogState {
 
   private final Set<Integer> unindexedGroupIds = new HashSet<>();
 
-  /** Begins with each segment and each group index, as every group has to be noted again then. */
+  /** Begins with each group index, as every group has to be noted again then. */
   private long period;
 
   private boolean unindexedRemovedGroups;
@@ -71,7 +71,6 @@ final class LogState {
     if (last == null || last.getKey() < baseOffset) {
       newest = new SegmentContents();
       segments.put(baseOffset, newest);
-      period++;
     }
   }
 
@@ -172,8 +171,11 @@ final class LogState {
    * @param group its state, null if it is unknown
    */
   private void note(int groupId, GroupLogState group) {
+    if (group == null || group.isFirstIn(newest)) {
+      newest.addGroup(groupId);
+    }
     if (group == null || group.isFirstIn(period)) {
-      addGroupRecord(groupId);
+      unindexedGroupIds.add(groupId);
     }
   }
 

@@ -37,6 +37,7 @@ final class LogWriter implements LogDriver.Steps {
   private final LogDriver driver;
   private final Consumer<Throwable> onFatal;
   private final BlockingQueue<Submission> submitted = new LinkedBlockingQueue<>();
+  private final BatchBuffers buffers = new BatchBuffers();
   private final AtomicLong pendingBytes = new AtomicLong();
   private final List<Submission> toWrite = new ArrayList<>();
   private final List<WrittenBatch> unsynced = new ArrayList<>();
@@ -82,7 +83,8 @@ final class LogWriter implements LogDriver.Steps {
     onSyncNanos = listener;
   }
 
-  void submit(Batch batch, EncodedBatch body) {
+  void submit(Batch batch) {
+    EncodedBatch body = batch.encode(buffers::take);
     pendingBytes.addAndGet(body.length());
     submitted.add(new Submission(batch, body));
     driver.workAvailable();
@@ -208,6 +210,7 @@ final class LogWriter implements LogDriver.Steps {
         roll();
       }
       unsynced.add(new WrittenBatch(submission, append(submission)));
+      buffers.release(submission.batch().buffer()); // the segment's writer has copied it
       if (!submission.batch().rewritesTail()) {
         purger.addCredit(submission.body().length());
       }

@@ -4,7 +4,6 @@ import io.multiraft.node.log.file.FileLayer;
 import io.multiraft.node.log.file.FreeSpace;
 import io.multiraft.node.log.file.LogDamagedException;
 import io.multiraft.node.log.file.SegmentName;
-import io.multiraft.node.log.record.EncodedBatch;
 import io.multiraft.node.log.record.LifecycleRecord;
 import io.multiraft.node.log.segment.SegmentWriter;
 import io.multiraft.node.log.segment.Segments;
@@ -153,9 +152,8 @@ public final class NodeLog implements AutoCloseable {
    * never completes: the process is about to exit.
    */
   public void submit(Batch batch) {
-    EncodedBatch body = batch.encode();
     if (!closed && !writer.failed()) {
-      writer.submit(batch, body);
+      writer.submit(batch);
     }
   }
 

@@ -10,9 +10,14 @@ final class TermRuns {
   private long[] terms = NONE;
   private int count;
 
+  /** A copy of the last run, which nearly every call is about; no index if there is none. */
+  private long lastFirstIndex = Long.MAX_VALUE;
+
+  private long lastTerm;
+
   /** The entries from {@code index} on have this term. */
   void append(long index, long term) {
-    if (count > 0 && terms[count - 1] == term) {
+    if (count > 0 && lastTerm == term) {
       return;
     }
     if (count == terms.length) {
@@ -23,6 +28,7 @@ final class TermRuns {
     firstIndices[count] = index;
     terms[count] = term;
     count++;
+    copyLastRun();
   }
 
   /** Removes the entries from {@code index} on. */
@@ -30,6 +36,7 @@ final class TermRuns {
     while (count > 0 && firstIndices[count - 1] >= index) {
       count--;
     }
+    copyLastRun();
   }
 
   /** Removes the entries before {@code index}. */
@@ -44,7 +51,12 @@ final class TermRuns {
 
   /** The term of an entry that was appended. */
   long term(long index) {
-    return terms[run(index)];
+    return index >= lastFirstIndex ? lastTerm : terms[run(index)];
+  }
+
+  private void copyLastRun() {
+    lastFirstIndex = count == 0 ? Long.MAX_VALUE : firstIndices[count - 1];
+    lastTerm = count == 0 ? 0 : terms[count - 1];
   }
 
   private int run(long index) {

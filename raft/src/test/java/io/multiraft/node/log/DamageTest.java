@@ -300,7 +300,7 @@ class DamageTest {
       if (random.nextBoolean()) {
         body.putInt(4, random.nextInt(records.length) - 8 + random.nextInt(3));
       }
-      EncodedBatch.Builder builder = new EncodedBatch.Builder(records.length);
+      EncodedBatch.Builder builder = new EncodedBatch.Builder(new byte[records.length]);
       builder.buffer().put(records);
       try (SegmentWriter writer =
           new SegmentWriter(new Segments(files, LOG), identity, SEGMENT_BYTES)) {

@@ -37,7 +37,7 @@ public record EncodedBatch(List<ByteBuffer> parts, int length, int crc) {
     return (int) (bytes + 7) & ~7;
   }
 
-  /** Collects parts. Its buffer has exactly the size of everything that is copied. */
+  /** Collects parts. */
   public static final class Builder {
     private final List<ByteBuffer> parts = new ArrayList<>();
     private final CRC32C crc = new CRC32C();
@@ -46,8 +46,11 @@ public record EncodedBatch(List<ByteBuffer> parts, int length, int crc) {
     private int partStart;
     private int length;
 
-    public Builder(int copiedBytes) {
-      buffer = ByteBuffer.allocate(copiedBytes).order(ByteOrder.LITTLE_ENDIAN);
+    /**
+     * @param copies has room for everything that is copied; the parts refer to it
+     */
+    public Builder(byte[] copies) {
+      buffer = ByteBuffer.wrap(copies).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Offset of the next record in the body. */
