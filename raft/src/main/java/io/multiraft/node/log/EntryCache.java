@@ -4,8 +4,8 @@ import io.multiraft.node.raft.LogEntry;
 
 /**
  * The newest entries of one group in memory. Entries that are not durable are always kept; durable
- * ones are evicted, oldest first, when the group or the node has too many bytes cached.
- * Synchronized because {@link CacheBudget} evicts from any thread.
+ * ones are evicted, oldest first, when the group is done with them, or when the group or the node
+ * has too many bytes cached. Synchronized because {@link CacheBudget} evicts from any thread.
  */
 final class EntryCache {
   /** Approximate size of an entry's objects, so that empty entries count too. */
@@ -80,6 +80,11 @@ final class EntryCache {
     budget.enforce();
   }
 
+  /** Evicts the durable entries up to this one. */
+  synchronized void evictUpTo(long index) {
+    compact(Math.min(index, lastDurableIndex) + 1);
+  }
+
   /** Evicts all durable entries, unless the cache was read since the last call. */
   synchronized void evictUnlessRecentlyUsed() {
     if (!recentlyUsed) {
@@ -103,8 +108,9 @@ final class EntryCache {
     shrink();
   }
 
+  /** The smallest buffer stays: it is empty after most writes to a group that gets few. */
   private void shrink() {
-    if (firstIndex > lastIndex) {
+    if (firstIndex > lastIndex && slots.length > INITIAL_SLOTS) {
       slots = NONE;
     }
   }

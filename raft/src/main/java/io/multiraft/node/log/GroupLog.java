@@ -245,6 +245,11 @@ public final class GroupLog implements MemberLog {
     resetTo(newest.index() + 1, newest.term());
   }
 
+  @Override
+  public void evictUpTo(long index) {
+    cache.evictUpTo(index);
+  }
+
   /** Frees the cache of a removed group. No entry is read after this. */
   @Override
   public void close() {

@@ -29,4 +29,7 @@ public interface MemberLog extends RaftLog {
 
   /** Frees the memory of the log. No other call follows. */
   void close();
+
+  /** The entries up to this index will hardly be read again, so they need not stay in memory. */
+  default void evictUpTo(long index) {}
 }

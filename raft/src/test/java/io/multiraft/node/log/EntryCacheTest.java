@@ -26,6 +26,25 @@ class EntryCacheTest {
     assertThat(caches.get(0).get(5)).as("the oldest").isNull();
   }
 
+  /** A leader may apply an entry that only its followers have on disk. */
+  @Test
+  void keepsAppliedEntriesUntilTheyAreDurable() {
+    EntryCache cache = cache();
+    for (int index = 1; index <= 3; index++) {
+      cache.append(index, NodeLogTest.entries(1, index, 1, 100).get(0));
+    }
+    cache.markDurable(1);
+    cache.evictUpTo(2);
+    assertThat(cache.get(1)).isNull();
+    assertThat(cache.get(2)).isNotNull();
+    cache.markDurable(3);
+    cache.evictUpTo(2);
+    assertThat(cache.get(2)).isNull();
+    assertThat(cache.get(3)).isNotNull();
+    cache.evictUpTo(Long.MAX_VALUE);
+    assertThat(budget.bytes()).isZero();
+  }
+
   private EntryCache cache() {
     EntryCache cache = new EntryCache(NODE_BYTES, budget);
     budget.register(cache);

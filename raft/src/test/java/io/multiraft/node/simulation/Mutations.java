@@ -111,8 +111,8 @@ final class Mutations {
           new Mutation(
               "a follower commits entries that it does not have from this leader",
               "raft/core/FollowerLog",
-              "long commitIndex = Math.min(request.commitIndex(), coveredIndex);",
-              "long commitIndex = Math.min(request.commitIndex(), log.lastIndex());"),
+              "long commitIndex = Math.min(leaderCommit, coveredIndex);",
+              "long commitIndex = Math.min(leaderCommit, log.lastIndex());"),
           new Mutation(
               "a late request truncates acknowledged entries",
               "raft/core/FollowerLog",

@@ -72,7 +72,7 @@ public final class GroupEventLoop {
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Set<LoopMember> groups = new LinkedHashSet<>();
   private final Queue<LoopMember> dirty = new ArrayDeque<>();
-  private final Set<LoopMember> waiting = new LinkedHashSet<>();
+  private final Queue<LoopMember> waiting = new ArrayDeque<>();
   private final LongAdder longSlices = new LongAdder();
   private boolean inTurn;
   private long turns;
@@ -226,7 +226,9 @@ public final class GroupEventLoop {
 
   /** Schedules {@link LoopMember#expire} for a group with calls that may time out. */
   public void markWaiting(LoopMember group) {
-    waiting.add(group);
+    if (group.inbox().markWaiting()) {
+      waiting.add(group);
+    }
   }
 
   /**
@@ -374,12 +376,14 @@ public final class GroupEventLoop {
   private void sweep() {
     lastTurnNanos = clock.getAsLong();
     electionLimiter.expire();
-    for (LoopMember group : List.copyOf(waiting)) {
+    for (int left = waiting.size(); left > 0; left--) {
+      LoopMember group = waiting.remove();
+      group.inbox().clearWaiting();
       runGuarded(
           group,
           () -> {
-            if (!group.expire(lastTurnNanos)) {
-              waiting.remove(group);
+            if (group.expire(lastTurnNanos)) {
+              markWaiting(group);
             }
           });
     }

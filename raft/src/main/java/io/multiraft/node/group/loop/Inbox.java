@@ -33,6 +33,7 @@ public final class Inbox {
   private Action first;
 
   private boolean dirty;
+  private boolean waiting;
   private boolean inSlice;
   private long lastTurn;
 
@@ -73,6 +74,18 @@ public final class Inbox {
   /** Clears the mark before the group is collected. On the loop. */
   void clearDirty() {
     dirty = false;
+  }
+
+  /** Marks the group for {@link LoopMember#expire}; returns whether that is new. On the loop. */
+  boolean markWaiting() {
+    boolean was = waiting;
+    waiting = true;
+    return !was;
+  }
+
+  /** Clears that mark. On the loop. */
+  void clearWaiting() {
+    waiting = false;
   }
 
   /** Removes and returns the next action, null if there is none. */

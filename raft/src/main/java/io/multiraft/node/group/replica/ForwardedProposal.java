@@ -13,35 +13,35 @@ import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Forwards a command to the leader as a client request (wire protocol, section 8.4). */
 final class ForwardedProposal implements PeerResponse {
+  /** Learns what became of a command, beyond its result. Any thread. */
+  interface Listener {
+    /** The leader certainly did not append it. */
+    void notAppended(PendingProposal proposal);
+
+    /** A Multiraft leader, which had this term when it answered, has applied it at this index. */
+    void appliedByLeader(int leaderServerId, long term, long index);
+  }
+
   private final ReplicaHandle group;
-  private final Consumer<PendingProposal> proposeLater;
+  private final Listener listener;
   private final PendingProposal proposal;
   private final boolean toNuRaftLeader;
 
   private ForwardedProposal(
-      ReplicaHandle group,
-      Consumer<PendingProposal> proposeLater,
-      PendingProposal proposal,
-      boolean toNuRaftLeader) {
+      ReplicaHandle group, Listener listener, PendingProposal proposal, boolean toNuRaftLeader) {
     this.group = group;
-    this.proposeLater = proposeLater;
+    this.listener = listener;
     this.proposal = proposal;
     this.toNuRaftLeader = toNuRaftLeader;
   }
 
-  /**
-   * Sends the command.
-   *
-   * @param proposeLater takes the command back if the leader certainly did not append it. Any
-   *     thread
-   */
+  /** Sends the command. */
   static void forward(
       ReplicaHandle group,
-      Consumer<PendingProposal> proposeLater,
+      Listener listener,
       NuRaftForwarding nuRaftForwarding,
       PeerConnections peers,
       NuRaftLink link,
@@ -51,7 +51,7 @@ final class ForwardedProposal implements PeerResponse {
         RequestFrame.legacy(
             MessageType.CLIENT_REQUEST, 0, 0, 0, 0, 0, 0, List.of(proposal.entry()));
     boolean old = NodeRef.fromAux(leader.aux()).isEmpty();
-    ForwardedProposal outcome = new ForwardedProposal(group, proposeLater, proposal, old);
+    ForwardedProposal outcome = new ForwardedProposal(group, listener, proposal, old);
     if (old) {
       nuRaftForwarding.send(link, leader, request, outcome);
     } else {
@@ -65,11 +65,14 @@ final class ForwardedProposal implements PeerResponse {
     if (ResultCode.BUSY.equals(code)) {
       proposal.fail(Reason.OVERLOADED, "too many pending writes at the leader of " + group);
     } else if (response.isRefusal() || ResultCode.NOT_LEADER.equals(code)) {
-      proposeLater.accept(proposal); // certainly not appended there
+      listener.notAppended(proposal);
     } else if (toNuRaftLeader && response.context().length == 0) {
       // A NuRaft leader that has just stepped down answers like this (wire protocol, section 8.4).
       proposal.fail(Reason.UNKNOWN_OUTCOME, "the leader answered " + code + " without a result");
     } else if (response.accepted() && ResultCode.OK.equals(code)) {
+      if (!toNuRaftLeader) { // first, for a client that reads its write at once
+        listener.appliedByLeader(response.sourceId(), response.term(), response.nextIndex() - 1);
+      }
       proposal.result().complete(response.context());
     } else {
       proposal.fail(Reason.UNKNOWN_OUTCOME, "the leader answered " + code);
@@ -79,7 +82,7 @@ final class ForwardedProposal implements PeerResponse {
   @Override
   public void onFailure(boolean surelyNotSent) {
     if (surelyNotSent) {
-      proposeLater.accept(proposal);
+      listener.notAppended(proposal);
     } else {
       proposal.fail(Reason.UNKNOWN_OUTCOME, "the connection to the leader was lost");
     }

@@ -86,9 +86,11 @@ final class PendingCalls {
 
   /** Retries commands and reads that waited for a leader, if one is known now. */
   void retryIfLeaderKnown() {
-    if (core.leaderServerId() != Role.NO_LEADER) {
-      commands.retryWaiting();
-      reads.retry();
+    if (core.leaderServerId() == Role.NO_LEADER) {
+      return;
+    }
+    boolean commandsWaited = commands.retryWaiting();
+    if (reads.retry() || commandsWaited) {
       executor.gathered();
       executor.markDirty();
     }

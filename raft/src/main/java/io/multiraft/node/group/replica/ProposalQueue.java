@@ -48,10 +48,17 @@ final class ProposalQueue {
     withoutLeader.add(proposal);
   }
 
-  /** Proposes the commands again that waited for a leader; none of them was ever appended. */
-  void retryWaiting() {
+  /**
+   * Proposes the commands again that waited for a leader; none of them was ever appended. Returns
+   * whether there were any.
+   */
+  boolean retryWaiting() {
+    if (withoutLeader.isEmpty()) {
+      return false;
+    }
     toPropose.addAll(withoutLeader);
     withoutLeader.clear();
+    return true;
   }
 
   /** The proposals were appended to this leader's log, starting at {@code firstIndex}. */

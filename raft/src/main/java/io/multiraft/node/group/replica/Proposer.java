@@ -18,14 +18,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
  * Proposes a group's commands to the local Raft core, or forwards them to the leader. Limits how
- * much one group may have pending. Used on the group's event loop, except {@link #admit}.
+ * much one group may have pending. Used on the group's event loop, except {@link #admit} and as a
+ * listener.
  */
-final class Proposer {
+final class Proposer implements ForwardedProposal.Listener {
   /**
    * Accounted per pending command in addition to its payload, so that empty commands are limited as
    * well; a frame adds less.
@@ -38,7 +38,6 @@ final class Proposer {
   private final NuRaftLink link;
   private final ReplicaExecutor executor;
   private final BooleanSupplier isStuck;
-  private final Consumer<PendingProposal> later = this::proposeLater;
   private final RefusedProposals refused;
   private final ProposalQueue queue;
   private final AtomicLong queuedBytes = new AtomicLong();
@@ -143,15 +142,21 @@ final class Proposer {
     return last;
   }
 
-  /** Queues a command that was certainly not appended until a leader is known. Any thread. */
-  private void proposeLater(PendingProposal proposal) {
+  /** Queues the command until a leader is known. */
+  @Override
+  public void notAppended(PendingProposal proposal) {
     executor.execute(() -> queue.waitForLeader(proposal), proposal.result());
   }
 
-  /** Retries the commands that waited for a leader. */
-  void retryWaiting() {
-    queue.retryWaiting();
-    executor.gathered();
+  @Override
+  public void appliedByLeader(int leaderServerId, long term, long index) {
+    executor.handleResponse(
+        () -> core.forwardedCommandApplied(leaderServerId, term, index, executor.nanoTime()));
+  }
+
+  /** Queues the commands again that waited for a leader; returns whether there were any. */
+  boolean retryWaiting() {
+    return queue.retryWaiting();
   }
 
   /** Proposes all gathered commands as one batch. */
@@ -192,7 +197,7 @@ final class Proposer {
       proposal.trace().next(WriteTrace.Step.FORWARD);
       Peers nodes = context.nodes();
       ForwardedProposal.forward(
-          group, later, nodes.forwarding(), nodes.connections(), link, leader.get(), proposal);
+          group, this, nodes.forwarding(), nodes.connections(), link, leader.get(), proposal);
     }
   }
 

@@ -388,6 +388,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     nuRaftMembership.check(now);
     boolean callsWait = calls.expire(now);
     boolean snapshotWaits = snapshots.expire(now);
+    if (core.hasReady()) {
+      loop.markDirty(this);
+    }
     return callsWait || snapshotWaits || !nuRaftMembership.isIdle();
   }
 
@@ -420,6 +423,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   public void applied(long index, List<CommittedEntry> commands, List<byte[]> results) {
     calls.applied(index, commands, results);
     snapshots.applied(commands);
+    log.evictUpTo(Math.min(index, core.replicatedIndex()));
     if (status.applied(index, state.stateMachineStatus())) {
       loop.markDirty(this);
     }

@@ -102,6 +102,9 @@ public final class SnapshotSender {
 
   /** Ends obsolete transfers; returns whether any are in progress. */
   public boolean expire() {
+    if (underWay.isEmpty()) {
+      return false;
+    }
     List.copyOf(underWay.values()).stream().filter(Transfer::isObsolete).forEach(Transfer::end);
     return !underWay.isEmpty();
   }

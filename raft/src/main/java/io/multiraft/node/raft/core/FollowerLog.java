@@ -12,6 +12,11 @@ final class FollowerLog {
   private final RaftState state;
   private final RaftLog log;
 
+  /** The last forwarded command that the leader of this term has answered. */
+  private long answeredTerm;
+
+  private long answeredIndex;
+
   FollowerLog(RaftState state) {
     this.state = state;
     this.log = state.log();
@@ -80,9 +85,27 @@ final class FollowerLog {
       state.append(firstIndex, unknown, configs);
     }
     long coveredIndex = prevIndex + entries.size();
-    long commitIndex = Math.min(request.commitIndex(), coveredIndex);
+    long answered = answeredTerm == state.term() ? answeredIndex : 0;
+    long leaderCommit = Math.max(request.commitIndex(), answered);
+    long commitIndex = Math.min(leaderCommit, coveredIndex);
     state.commitFromLeader(commitIndex);
     state.acknowledge(leaderServerId, request.correlation(), coveredIndex);
+  }
+
+  /**
+   * The leader of this term has applied a forwarded command at this index. The entries may arrive
+   * after this answer, on another connection. Returns whether the commit index was raised.
+   */
+  boolean answered(long index) {
+    answeredIndex = answeredTerm == state.term() ? Math.max(answeredIndex, index) : index;
+    answeredTerm = state.term();
+    long known = Math.min(index, log.lastIndex());
+    // Entries of an earlier term may differ from the leader's.
+    if (known <= state.commitIndex() || log.term(known) != state.term()) {
+      return false;
+    }
+    state.commitFromLeader(known);
+    return true;
   }
 
   private boolean matches(long index, long term) {

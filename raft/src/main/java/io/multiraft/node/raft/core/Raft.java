@@ -201,6 +201,13 @@ final class Raft {
     forwardedReads.flush();
   }
 
+  boolean forwardedCommandApplied(int fromServerId, long term, long index) {
+    return state.role() == Role.FOLLOWER
+        && term == state.term()
+        && fromServerId == state.leaderServerId()
+        && followerLog.answered(index);
+  }
+
   void connectionLost(int serverId) {
     forwardedReads.connectionLost(serverId);
     if (leadership() != null) {

@@ -154,6 +154,20 @@ public final class RaftCore {
         : new Proposal.NotLeader(state.leaderServerId());
   }
 
+  /**
+   * Reports that a leader has answered a command that this follower forwarded. The follower then
+   * need not wait for the commit index in the leader's next request. Not for answers of NuRaft
+   * servers, which may answer before they commit.
+   *
+   * @param term the leader's when it answered
+   * @param index of the command, which the leader has applied
+   * @return false if no Ready follows from it
+   */
+  public boolean forwardedCommandApplied(int fromServerId, long term, long index, long nowNanos) {
+    state.advanceTime(nowNanos);
+    return raft.forwardedCommandApplied(fromServerId, term, index);
+  }
+
   private static boolean hasConfig(List<LogEntry> entries) {
     for (int i = 0; i < entries.size(); i++) {
       if (entries.get(i).type() == EntryType.CONF) {
@@ -342,6 +356,13 @@ public final class RaftCore {
   /** The log is durable up to this index, or a durable snapshot contains it. */
   public long durableIndex() {
     return state.durability().durableIndex();
+  }
+
+  /**
+   * Returns the index up to which this member has no entries to send: all of them unless it leads.
+   */
+  public long replicatedIndex() {
+    return isLeader() ? raft.leadership().replication().lowestMatchIndex() : Long.MAX_VALUE;
   }
 
   /** Highest index reported by {@link #applied}. */

@@ -357,6 +357,15 @@ final class Replication {
         : peer(serverId).matchIndex();
   }
 
+  /** Returns the highest index that all followers have; the largest number if there are none. */
+  long lowestMatchIndex() {
+    long lowest = Long.MAX_VALUE;
+    for (int i = 0; i < peers.size(); i++) {
+      lowest = Math.min(lowest, peers.get(i).matchIndex());
+    }
+    return lowest;
+  }
+
   /** Returns the highest index that is durable on a majority. */
   long quorumMatchIndex() {
     return state.membership().reachedByQuorum(matchIndexOf);

@@ -253,6 +253,12 @@ final class Scenario {
     with(id, core -> core.wake(nowNanos));
   }
 
+  /** A leader answers a command that the member has forwarded. */
+  void answerForwarded(int from, int to, long term, long index) {
+    lines.add("%d -> %d applied %d, term %d".formatted(from, to, index, term));
+    with(to, core -> core.forwardedCommandApplied(from, term, index, nowNanos));
+  }
+
   /** A message from outside, as if {@code from} had sent it. */
   void inject(int from, int to, RaftMessage message) {
     lines.add("%d -> %d %s".formatted(from, to, describe(message)));
