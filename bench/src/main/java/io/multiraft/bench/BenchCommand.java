@@ -61,7 +61,8 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--warm-up-millis",
       paramLabel = "N",
-      description = "Duration of the warm-up of each system.")
+      description =
+          "Duration of the warm-up with each kind of request; twice that for libraries with many groups.")
   private Integer warmUpMillis;
 
   @Option(
@@ -119,8 +120,8 @@ public final class BenchCommand implements Callable<Integer> {
             only.isEmpty() || only.contains(COLD_START),
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
-            millis != null ? millis : quick ? 1_000 : 2_000,
-            warmUpMillis != null ? warmUpMillis : quick ? 15_000 : 25_000,
+            millis != null ? millis : quick ? 1_000 : 1_500,
+            warmUpMillis != null ? warmUpMillis : quick ? 10_000 : 25_000,
             serverJavaOptions);
     Files.createDirectories(directory);
     Results results = append ? Results.open(file) : Results.create(file);

@@ -7,37 +7,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** One system at work: three servers and a load. */
 final class Cluster implements AutoCloseable {
-  private static final int LIMIT_SECONDS = 90;
+  private static final int LIMIT_SECONDS = 60;
 
   private final SystemKind kind;
-  private final Path home;
-  private final Path directory;
   private final int groups;
-  private final String serverJavaOptions;
   private final Endpoints endpoints = Endpoints.free(Servers.COUNT);
   private final Metrics metrics = new Metrics();
   private final LoadProcess load;
-  private Servers servers;
+  private final Servers servers;
 
   private Cluster(SystemKind kind, Path home, Path directory, int groups, String serverJavaOptions)
       throws IOException {
     this.kind = kind;
-    this.home = home;
-    this.directory = directory;
     this.groups = groups;
-    this.serverJavaOptions = serverJavaOptions;
     Files.createDirectories(directory);
     MultiraftAdmin.writeToken(directory);
-    servers = newServers();
     load = new LoadProcess(kind, home, directory.resolve("load.log"), endpoints, groups);
-  }
-
-  private Servers newServers() throws IOException {
-    return Servers.start(kind, home, directory, endpoints, groups, serverJavaOptions);
+    try {
+      servers = Servers.start(kind, home, directory, endpoints, groups, serverJavaOptions);
+    } catch (IOException e) {
+      load.close();
+      throw e;
+    }
   }
 
   /** Starts everything and returns when every group takes requests. */
@@ -59,19 +53,6 @@ final class Cluster implements AutoCloseable {
       new MultiraftAdmin(endpoints.clients()).createGroups(groups);
     }
     command("ready");
-  }
-
-  /**
-   * Replaces the servers by new ones without data; the load stays as it is.
-   *
-   * @return how long the new ones took until every one answered
-   */
-  long replaceServers() throws IOException, InterruptedException {
-    servers.close();
-    long start = System.nanoTime();
-    servers = newServers();
-    awaitReady();
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
   }
 
   SystemKind kind() {
@@ -101,7 +82,8 @@ final class Cluster implements AutoCloseable {
   /** Has the load work for a time. */
   RoundResult load(Request request, int outstanding, int millis)
       throws IOException, InterruptedException {
-    return RoundResult.parse(command("run " + request + " " + outstanding + " " + millis));
+    String line = "run " + request + " " + outstanding + " " + millis;
+    return RoundResult.parse(load.command(line, millis / 1_000 + LIMIT_SECONDS, servers::obstacle));
   }
 
   private static long cpuNanos(List<ProcessStats> all) {
@@ -134,8 +116,11 @@ final class Cluster implements AutoCloseable {
     return Integer.parseInt(command("verify"));
   }
 
-  void tidy() throws IOException, InterruptedException {
-    command("tidy");
+  /** Drops all but the last version of each key, as the libraries' state machines do at once. */
+  void compact() throws IOException, InterruptedException {
+    if (Sheet.ETCD_API.contains(kind)) {
+      command("compact");
+    }
   }
 
   /** Stops the servers with SIGSTOP, so that they cost the system that is measured nothing. */

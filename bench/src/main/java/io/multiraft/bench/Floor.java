@@ -5,6 +5,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -27,11 +29,18 @@ import java.util.concurrent.Executors;
  * sync and answer, and a client.
  *
  * @param syncMicros p50 of a write of 300 bytes into zeros and its {@code fdatasync}
+ * @param syncP99Micros p99 of the same
+ * @param syncCpuMicros CPU time of the same, on average
  * @param roundTripMicros p50 of 300 bytes there and one back over loopback, between processes
  * @param wakeMicros p50 of handing something to another thread that sleeps; no part of the floor,
  *     but what most of a write's way beyond it is made of
  */
-record Floor(double syncMicros, double roundTripMicros, double wakeMicros) {
+record Floor(
+    double syncMicros,
+    double syncP99Micros,
+    double syncCpuMicros,
+    double roundTripMicros,
+    double wakeMicros) {
   private static final int PROBES = 3;
   private static final int COUNT = 1_000;
   private static final int WARM_UP = 200;
@@ -63,11 +72,15 @@ record Floor(double syncMicros, double roundTripMicros, double wakeMicros) {
         probe.getOutputStream().write('\n');
         probe.getOutputStream().flush();
       }
-      double sync = 0;
+      double syncP50 = 0;
+      double syncP99 = 0;
+      double syncCpu = 0;
       for (BufferedReader answer : answers) {
-        sync += Double.parseDouble(answer.readLine()) / PROBES;
+        syncP50 += Double.parseDouble(answer.readLine()) / PROBES;
+        syncP99 += Double.parseDouble(answer.readLine()) / PROBES;
+        syncCpu += Double.parseDouble(answer.readLine()) / PROBES;
       }
-      return new Floor(sync, roundTrip, measureWake());
+      return new Floor(syncP50, syncP99, syncCpu, roundTrip, measureWake());
     } finally {
       probes.forEach(Process::destroyForcibly);
     }
@@ -111,6 +124,10 @@ record Floor(double syncMicros, double roundTripMicros, double wakeMicros) {
   }
 
   private static double p50Micros(Step step) throws IOException {
+    return sortedMicros(step)[COUNT / 2];
+  }
+
+  private static double[] sortedMicros(Step step) throws IOException {
     double[] micros = new double[COUNT];
     for (int i = -WARM_UP; i < COUNT; i++) {
       long start = System.nanoTime();
@@ -120,10 +137,13 @@ record Floor(double syncMicros, double roundTripMicros, double wakeMicros) {
       }
     }
     Arrays.sort(micros);
-    return micros[COUNT / 2];
+    return micros;
   }
 
-  /** One probe: answers one connection, then at a byte on its input syncs and prints the p50. */
+  /**
+   * One probe: answers one connection, then at a byte on its input syncs and prints p50, p99 and
+   * CPU time.
+   */
   public static void main(String[] args) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       System.out.println(server.getLocalPort());
@@ -139,12 +159,18 @@ record Floor(double syncMicros, double roundTripMicros, double wakeMicros) {
       channel.force(true);
       channel.position(0);
       ByteBuffer record = ByteBuffer.allocateDirect(BYTES);
-      System.out.println(
-          p50Micros(
+      ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+      long cpuNanos = threads.getCurrentThreadCpuTime();
+      double[] micros =
+          sortedMicros(
               () -> {
                 channel.write(record.clear());
                 channel.force(false);
-              }));
+              });
+      cpuNanos = threads.getCurrentThreadCpuTime() - cpuNanos;
+      System.out.println(micros[COUNT / 2]);
+      System.out.println(micros[COUNT * 99 / 100]);
+      System.out.println(cpuNanos / 1e3 / (WARM_UP + COUNT));
     }
     Files.delete(file);
   }

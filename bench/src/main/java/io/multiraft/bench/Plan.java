@@ -10,7 +10,7 @@ import java.util.List;
  * @param coldStart whether the first minute after a start is measured, too
  * @param rounds of each system and sheet
  * @param millis of a round
- * @param warmUpMillis of each system for each number of groups, unmeasured
+ * @param warmUpMillis of a Java system with one group, for each kind of request; unmeasured
  * @param serverJavaOptions for every server, such as those that record a profile; mostly empty
  */
 record Plan(
@@ -62,6 +62,17 @@ record Plan(
       }
     }
     return sections.stream().filter(section -> !section.systems().isEmpty()).toList();
+  }
+
+  /**
+   * Java compiles what runs often, and etcd has nothing to compile. A library with many groups
+   * needs longest: it has no AOT cache, and the compiler shares the processors with more work.
+   */
+  int warmUpMillis(SystemKind system, int groups) {
+    if (system == SystemKind.ETCD) {
+      return warmUpMillis / 10;
+    }
+    return groups > 1 && system != SystemKind.MULTIRAFT ? 2 * warmUpMillis : warmUpMillis;
   }
 
   /** The systems whose first minute is measured. */

@@ -37,11 +37,13 @@ final class Report {
     for (Finding.Machine machine : results.all(Finding.Machine.class)) {
       Floor floor = machine.floor();
       line(
-          "Measured at %s with Java %s on %d processors. A sync takes %.0f µs with three processes at once, a round trip %.0f µs, waking a thread %.0f µs.",
+          "Measured at %s with Java %s on %d processors. With three processes at once, a sync takes %.0f µs (p99 %.0f µs, CPU time %.0f µs), a round trip %.0f µs, waking a thread %.0f µs.",
           machine.time(),
           machine.java(),
           machine.processors(),
           floor.syncMicros(),
+          floor.syncP99Micros(),
+          floor.syncCpuMicros(),
           floor.roundTripMicros(),
           floor.wakeMicros());
     }

@@ -124,16 +124,11 @@ final class Runner {
     return Cluster.start(kind, home, place, groups, plan.serverJavaOptions());
   }
 
-  /**
-   * With all kinds of requests that are measured later. Java compiles what runs often; etcd has
-   * nothing to compile, only its client has.
-   */
+  /** With each kind of request that is measured later. */
   private void warmUp(Cluster cluster, Plan.Section section)
       throws IOException, InterruptedException {
-    List<Request> requests = section.requests(cluster.kind());
-    int millis =
-        plan.warmUpMillis() / requests.size() / (cluster.kind() == SystemKind.ETCD ? 3 : 1);
-    for (Request request : requests) {
+    int millis = plan.warmUpMillis(cluster.kind(), section.groups());
+    for (Request request : section.requests(cluster.kind())) {
       RoundResult warm = cluster.load(request, section.outstanding(), millis);
       say(
           "%s: warmed up with %d %ss, %.0f a second",
@@ -141,7 +136,7 @@ final class Runner {
           warm.requests(),
           request.name().toLowerCase(Locale.ROOT),
           warm.requestsPerSecond());
-      cluster.tidy();
+      cluster.compact();
     }
   }
 
@@ -150,7 +145,7 @@ final class Runner {
     if (!alone) {
       cluster.resume();
       cluster.load(Request.PUT, section.outstanding(), SETTLE_MILLIS);
-      cluster.tidy();
+      cluster.compact();
     }
     for (Sheet sheet : section.sheets(cluster.kind())) {
       Finding.Round round = cluster.run(sheet, plan.millis());
@@ -164,7 +159,7 @@ final class Runner {
           round.load().p99Nanos() / 1_000,
           round.load().failures() == 0 ? "" : ", " + round.load().failures() + " failures");
       if (sheet.request() == Request.PUT) {
-        cluster.tidy();
+        cluster.compact();
       }
     }
     if (!alone) {
@@ -178,11 +173,10 @@ final class Runner {
     cluster.pause();
   }
 
-  /** The load is warm, as its cost would otherwise be taken for the servers'. */
   private void measureColdStart(SystemKind kind) throws IOException, InterruptedException {
+    long start = System.nanoTime();
     try (Cluster cluster = start(kind, 1)) {
-      cluster.load(Request.PUT, COLD_OUTSTANDING, COLD_STRETCH_MILLIS);
-      long readyMillis = cluster.replaceServers();
+      long readyMillis = (System.nanoTime() - start) / 1_000_000;
       List<RoundResult> stretches = new ArrayList<>();
       for (int i = 0; i < COLD_STRETCHES; i++) {
         stretches.add(cluster.load(Request.PUT, COLD_OUTSTANDING, COLD_STRETCH_MILLIS));

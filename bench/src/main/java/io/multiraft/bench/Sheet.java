@@ -34,7 +34,7 @@ record Sheet(String name, Request request, int groups, int outstanding, Set<Syst
           new Sheet("gets-1", Request.GET, 1, 1, ETCD_API),
           new Sheet("gets-64", Request.GET, 1, 64, ETCD_API),
           new Sheet("gets-512", Request.GET, 1, 512, ETCD_API),
-          new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(MULTIRAFT, LIBRARY, JRAFT)),
+          new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(LIBRARY, JRAFT)),
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
 
   /** Such as {@code puts, 100 groups, 512 outstanding}. */

@@ -75,14 +75,14 @@ enum SystemKind {
           "--token-file=" + data.resolveSibling(MultiraftAdmin.TOKEN_FILE),
           "--plaintext-peers");
     }
-    List<String> command = java(home);
-    command.add(
+    String mainClass =
         switch (this) {
           case MULTIRAFT, ETCD -> throw new IllegalStateException("it has a command of its own");
           case LIBRARY, SINGLE -> "io.multiraft.bench.library.LibraryServer";
           case JRAFT -> "io.multiraft.bench.jraft.JraftServer";
           case RATIS -> "io.multiraft.bench.ratis.RatisServer";
-        });
+        };
+    List<String> command = java(home, mainClass);
     int served = this == SINGLE ? LibraryServer.SINGLE_GROUP_MODE : groups;
     command.addAll(List.of(data.toString(), Integer.toString(id), Integer.toString(served)));
     command.addAll(addresses);
@@ -111,20 +111,20 @@ enum SystemKind {
 
   /** The command of the load process. */
   List<String> loadCommand(Path home, List<String> addresses, int groups) {
-    List<String> command = java(home);
-    command.add(
+    List<String> command = new ArrayList<>();
+    command.addAll(
         switch (this) {
-          case MULTIRAFT, ETCD -> "io.multiraft.bench.etcd.EtcdClient";
-          case LIBRARY, SINGLE -> "io.multiraft.bench.library.LibraryClient";
-          case JRAFT -> "io.multiraft.bench.jraft.JraftClient";
-          case RATIS -> "io.multiraft.bench.ratis.RatisClient";
+          case MULTIRAFT, ETCD -> List.of(home.resolve("bench/target/etcd-load").toString());
+          case LIBRARY, SINGLE -> java(home, "io.multiraft.bench.library.LibraryClient");
+          case JRAFT -> java(home, "io.multiraft.bench.jraft.JraftClient");
+          case RATIS -> java(home, "io.multiraft.bench.ratis.RatisClient");
         });
     command.add(Integer.toString(groups));
     command.addAll(addresses);
     return command;
   }
 
-  private List<String> java(Path home) {
+  private List<String> java(Path home, String mainClass) {
     Path bench = home.resolve("bench");
     String classPath =
         this == JRAFT
@@ -146,7 +146,7 @@ enum SystemKind {
       command.addAll(OLD_NETTY);
       command.add(JRAFT_THREADS);
     }
-    command.addAll(List.of("-cp", classPath));
+    command.addAll(List.of("-cp", classPath, mainClass));
     return command;
   }
 }

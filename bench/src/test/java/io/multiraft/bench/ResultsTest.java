@@ -19,7 +19,8 @@ class ResultsTest {
   @BeforeEach
   void create() throws Exception {
     results = Results.create(directory.resolve("results.json"));
-    results.add(new Finding.Machine("2026-01-02T03:04:05Z", "25", 2, new Floor(100, 20, 5)));
+    results.add(
+        new Finding.Machine("2026-01-02T03:04:05Z", "25", 2, new Floor(100, 400, 60, 20, 5)));
     results.add(new Finding.Started(SystemKind.MULTIRAFT, 1, 4_200, 100 << 20, 30));
     for (long requests : new long[] {900, 100, 200}) {
       results.add(FindingRounds.of(SHEET, SystemKind.MULTIRAFT, requests, 10));
@@ -35,7 +36,7 @@ class ResultsTest {
   @Test
   void tablesHaveMediansStartsAndFailures() {
     assertThat(Report.of(results))
-        .contains("A sync takes 100 µs")
+        .contains("a sync takes 100 µs (p99 400 µs, CPU time 60 µs)")
         .contains("| requests | Multiraft, 1/s | etcd, 1/s |")
         .contains("| puts, 1 group, 1 outstanding | 200 | 3,000 | 1.00; 2.00 | 1.00; 2.00 |")
         .contains("| requests | SOFAJRaft, 1/s | SOFAJRaft, p50; p99 in ms |")

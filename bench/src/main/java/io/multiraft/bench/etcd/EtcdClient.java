@@ -2,7 +2,6 @@ package io.multiraft.bench.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
@@ -20,18 +19,17 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.bench.load.Client;
-import io.multiraft.bench.load.Load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * One connection to each server. Requests take the connections in turn, as in etcd's own client
- * when it knows all endpoints, so two thirds of them go to followers.
+ * An etcd client for {@code bench/cost}, which runs in one process. One connection to each server.
+ * Requests take the connections in turn, as in etcd's own client when it knows all endpoints, so
+ * two thirds of them go to followers.
  */
 public final class EtcdClient implements Client {
   /** Names a group of Multiraft; etcd ignores it. */
@@ -50,7 +48,6 @@ public final class EtcdClient implements Client {
   private final List<List<Channel>> groups = new ArrayList<>();
 
   private final AtomicInteger turn = new AtomicInteger();
-  private final AtomicLongArray compacted;
 
   /** Connects to the servers, which have so many groups. */
   public EtcdClient(List<String> servers, int count) {
@@ -63,9 +60,7 @@ public final class EtcdClient implements Client {
               .directExecutor() // answers only start the next request
               .build());
     }
-    compacted = new AtomicLongArray(count);
     for (int group = 0; group < count; group++) {
-      compacted.set(group, 1); // the revision of an empty store
       Metadata name = new Metadata();
       name.put(GROUP, Integer.toString(group + 1)); // 0 is the group of NuRaft servers
       ClientInterceptor header = MetadataUtils.newAttachHeadersInterceptor(name);
@@ -74,11 +69,6 @@ public final class EtcdClient implements Client {
               .map(connection -> ClientInterceptors.intercept(connection, header))
               .toList());
     }
-  }
-
-  /** The load process. */
-  public static void main(String[] args) throws Exception {
-    Load.serve(args, EtcdClient::new);
   }
 
   /** Returns once every server answers a linearizable read. */
@@ -131,24 +121,6 @@ public final class EtcdClient implements Client {
     }
     KeyValue found = response.getKvs(0);
     return new Stored(found.getVersion(), found.getValue().toByteArray());
-  }
-
-  /** Compacts: etcd keeps every version of a key until its user does, the others the last one. */
-  @Override
-  public CompletableFuture<?> tidy(int group) {
-    Channel server = next(group);
-    return call(server, KVGrpc.getRangeMethod(), ANY_KEY)
-        .thenCompose(
-            answer -> {
-              long revision = answer.getHeader().getRevision();
-              return revision == compacted.getAndSet(group, revision)
-                  ? CompletableFuture.completedFuture(null)
-                  : call(server, KVGrpc.getCompactMethod(), compaction(revision));
-            });
-  }
-
-  private static CompactionRequest compaction(long revision) {
-    return CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build();
   }
 
   private Channel next(int group) {

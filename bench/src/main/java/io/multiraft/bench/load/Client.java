@@ -36,11 +36,6 @@ public interface Client extends AutoCloseable {
   /** Reads what was last written, linearizably. */
   CompletableFuture<Stored> get(int group, byte[] key);
 
-  /** Lets the system forget what only its history holds; between rounds, never while one runs. */
-  default CompletableFuture<?> tidy(int group) {
-    return CompletableFuture.completedFuture(null);
-  }
-
   @Override
   void close();
 }

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The load process: takes commands on its standard input, one a line, and answers each with a line
@@ -18,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
  * <ul>
  *   <li>{@code ready}: waits until every group takes writes
  *   <li>{@code run REQUEST OUTSTANDING MILLIS}: answers with a {@link RoundResult}
- *   <li>{@code tidy}: see {@link Client#tidy}
  *   <li>{@code verify}: reads everything back, answers with the number of keys
  *   <li>{@code quit}
  * </ul>
@@ -76,14 +73,6 @@ public final class Load {
         for (int group = 0; group < workload.groups(); group++) {
           client.awaitLeader(group);
         }
-        return "";
-      }
-      case "tidy" -> {
-        List<CompletableFuture<?>> tidied = new ArrayList<>();
-        for (int group = 0; group < workload.groups(); group++) {
-          tidied.add(client.tidy(group));
-        }
-        CompletableFuture.allOf(tidied.toArray(CompletableFuture[]::new)).get();
         return "";
       }
       case "run" -> {

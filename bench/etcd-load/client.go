@@ -1,0 +1,127 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+	"sync"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/backoff"
+	"google.golang.org/grpc/metadata"
+)
+
+const (
+	attemptTimeout = 5 * time.Second
+	leaderTimeout  = time.Minute
+	pollInterval   = 20 * time.Millisecond
+	anyKey         = "none"
+)
+
+// client is etcd's client with all endpoints. It takes them in turn, so two thirds of the requests
+// go to followers.
+type client struct {
+	all *clientv3.Client
+	// each has one endpoint, to find out whether that server is ready.
+	each []*clientv3.Client
+	// groups name a group of Multiraft in each request; etcd ignores that.
+	groups    []context.Context
+	compacted []int64
+}
+
+func connect(servers []string, groups int) (*client, error) {
+	all, err := dial(servers...)
+	if err != nil {
+		return nil, err
+	}
+	c := &client{all: all}
+	for _, server := range servers {
+		one, err := dial(server)
+		if err != nil {
+			return nil, err
+		}
+		c.each = append(c.each, one)
+	}
+	for id := 1; id <= groups; id++ { // 0 is the group of NuRaft servers
+		name := metadata.Pairs("multiraft-group", strconv.Itoa(id))
+		c.groups = append(c.groups, metadata.NewOutgoingContext(context.Background(), name))
+		c.compacted = append(c.compacted, 1) // the revision of an empty store
+	}
+	return c, nil
+}
+
+// dial reconnects without gRPC's pause of a second, which would count as the servers' start.
+func dial(servers ...string) (*clientv3.Client, error) {
+	reconnect := grpc.WithConnectParams(grpc.ConnectParams{
+		Backoff:           backoff.Config{BaseDelay: pollInterval, Multiplier: 1, MaxDelay: pollInterval},
+		MinConnectTimeout: attemptTimeout,
+	})
+	return clientv3.New(clientv3.Config{
+		Endpoints:   servers,
+		Logger:      zap.NewNop(),
+		DialOptions: []grpc.DialOption{reconnect},
+	})
+}
+
+// awaitLeaders returns once every server answers a linearizable read of every group.
+func (c *client) awaitLeaders() error {
+	for group, named := range c.groups {
+		err := inParallel(len(c.each), func(server int) error { return awaitRead(named, c.each[server]) })
+		if err != nil {
+			return fmt.Errorf("a server does not answer for group %d: %w", group, err)
+		}
+	}
+	return nil
+}
+
+func awaitRead(named context.Context, server *clientv3.Client) error {
+	deadline := time.Now().Add(leaderTimeout)
+	for {
+		limited, cancel := context.WithTimeout(named, attemptTimeout)
+		_, err := server.Get(limited, anyKey)
+		cancel()
+		if err == nil || time.Now().After(deadline) {
+			return err
+		}
+		time.Sleep(pollInterval)
+	}
+}
+
+func (c *client) put(group int, key, value string) error {
+	_, err := c.all.Put(c.groups[group], key, value)
+	return err
+}
+
+func (c *client) get(group int, key string) (version int64, value []byte, err error) {
+	response, err := c.all.Get(c.groups[group], key)
+	if err != nil || len(response.Kvs) == 0 {
+		return 0, nil, err
+	}
+	return response.Kvs[0].Version, response.Kvs[0].Value, nil
+}
+
+func (c *client) compact() error {
+	return inParallel(len(c.groups), func(group int) error {
+		response, err := c.all.Get(c.groups[group], anyKey)
+		if err != nil || response.Header.Revision == c.compacted[group] {
+			return err
+		}
+		c.compacted[group] = response.Header.Revision
+		_, err = c.all.Compact(c.groups[group], c.compacted[group], clientv3.WithCompactPhysical())
+		return err
+	})
+}
+
+func inParallel(count int, work func(int) error) error {
+	failures := make([]error, count)
+	var running sync.WaitGroup
+	for i := range count {
+		running.Go(func() { failures[i] = work(i) })
+	}
+	running.Wait()
+	return errors.Join(failures...)
+}

@@ -1,0 +1,70 @@
+// The load of bench/run for etcd's API, sent by etcd's own client.
+//
+//	etcd-load GROUPS HOST:PORT...
+//
+// It takes the commands of io.multiraft.bench.load.Load on its standard input, and answers alike.
+// In addition, "compact" drops all but the last version of each key.
+package main
+
+import (
+	"bufio"
+	"errors"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"time"
+)
+
+func main() {
+	if err := serve(os.Args[1:]); err != nil {
+		fmt.Fprintln(os.Stderr, "etcd-load:", err)
+		os.Exit(1)
+	}
+}
+
+func serve(args []string) error {
+	if len(args) < 2 {
+		return errors.New("usage: etcd-load GROUPS HOST:PORT [HOST:PORT ...]")
+	}
+	groups, err := strconv.Atoi(args[0])
+	if err != nil || groups < 1 {
+		return fmt.Errorf("%q is not a number of groups", args[0])
+	}
+	client, err := connect(args[1:], groups)
+	if err != nil {
+		return err
+	}
+	load := &workload{store: client, groups: groups}
+	lines := bufio.NewScanner(os.Stdin)
+	for lines.Scan() && lines.Text() != "quit" {
+		if answer, err := execute(client, load, lines.Text()); err != nil {
+			fmt.Println("error", strings.ReplaceAll(err.Error(), "\n", "; "))
+		} else {
+			fmt.Println("ok", answer)
+		}
+	}
+	return lines.Err()
+}
+
+func execute(client *client, load *workload, line string) (string, error) {
+	switch line {
+	case "ready":
+		return "", client.awaitLeaders()
+	case "compact":
+		return "", client.compact()
+	case "verify":
+		return strconv.Itoa(len(load.slots)), load.verify()
+	}
+	var request string
+	var outstanding, millis int
+	_, err := fmt.Sscanf(line, "run %s %d %d", &request, &outstanding, &millis)
+	if err != nil || (request != "PUT" && request != "GET") {
+		return "", fmt.Errorf("unknown command %q", line)
+	}
+	result, err := load.run(request == "GET", outstanding, time.Duration(millis)*time.Millisecond)
+	if result.failures > 0 {
+		fmt.Fprintln(os.Stderr, result.failures, "failures, the last:", result.lastFailure)
+	}
+	return result.line(), err
+}

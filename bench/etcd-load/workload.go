@@ -1,0 +1,158 @@
+package main
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"math/rand"
+	"slices"
+	"time"
+)
+
+const (
+	valueBytes    = 256
+	sequenceBytes = 8
+	retryPause    = 20 * time.Millisecond
+)
+
+type store interface {
+	put(group int, key, value string) error
+	get(group int, key string) (version int64, value []byte, err error)
+}
+
+// workload is a closed loop: each slot has one request under way and its own key, so that the last
+// value and the number of writes of every key are known and every read can be checked.
+type workload struct {
+	store  store
+	groups int
+	slots  []*slot
+}
+
+type slot struct {
+	store store
+	group int
+	key   string
+	// value begins with the number of the last write.
+	value                 []byte
+	acknowledged, unknown int64
+	acknowledgedSequence  int64
+}
+
+// result is what a slot, or all of them, saw in one round.
+type result struct {
+	latencies   []time.Duration
+	failures    int
+	lastFailure error
+	// duration lasts until the last answer, not until the last timeout.
+	duration time.Duration
+}
+
+// run works for a time with so many requests outstanding, spread evenly over the groups. It fails
+// if a read returned something else than what was written last.
+func (w *workload) run(reads bool, outstanding int, duration time.Duration) (result, error) {
+	for number := len(w.slots); number < outstanding; number++ {
+		value := make([]byte, valueBytes)
+		rand.New(rand.NewSource(int64(number))).Read(value)
+		key := fmt.Sprintf("slot-%06d", number)
+		w.slots = append(w.slots, &slot{store: w.store, group: number % w.groups, key: key, value: value})
+	}
+	each := make([]result, outstanding)
+	start := time.Now()
+	err := inParallel(outstanding, func(number int) (err error) {
+		each[number], err = w.slots[number].run(reads, start, duration)
+		return err
+	})
+	all := result{duration: duration}
+	for _, one := range each {
+		all.latencies = append(all.latencies, one.latencies...)
+		all.duration = max(all.duration, one.duration)
+		if one.failures > 0 {
+			all.failures += one.failures
+			all.lastFailure = one.lastFailure
+		}
+	}
+	return all, err
+}
+
+// verify reads every key back.
+func (w *workload) verify() error {
+	for _, s := range w.slots {
+		version, value, err := s.store.get(s.group, s.key)
+		if err == nil {
+			err = s.check(version, value)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *slot) run(reads bool, start time.Time, duration time.Duration) (result, error) {
+	var seen result
+	for began := time.Now(); began.Sub(start) < duration; began = time.Now() {
+		var failure error
+		if reads && s.acknowledged > 0 { // there must be something to read
+			version, value, err := s.store.get(s.group, s.key)
+			if failure = err; err == nil {
+				if wrong := s.check(version, value); wrong != nil {
+					return seen, fmt.Errorf("a read was not linearizable: %w", wrong)
+				}
+			}
+		} else {
+			failure = s.write()
+		}
+		if failure == nil {
+			now := time.Now()
+			seen.latencies = append(seen.latencies, now.Sub(began))
+			seen.duration = now.Sub(start)
+		} else {
+			seen.failures++
+			seen.lastFailure = failure
+			time.Sleep(retryPause)
+		}
+	}
+	return seen, nil
+}
+
+func (s *slot) write() error {
+	sequence := s.acknowledged + s.unknown + 1
+	binary.BigEndian.PutUint64(s.value, uint64(sequence))
+	if err := s.store.put(s.group, s.key, string(s.value)); err != nil {
+		s.unknown++
+		return err
+	}
+	s.acknowledged++
+	s.acknowledgedSequence = sequence
+	return nil
+}
+
+func (s *slot) check(version int64, value []byte) error {
+	if s.acknowledged == 0 && version == 0 {
+		return nil // never written
+	}
+	written := s.acknowledged + s.unknown
+	if version >= s.acknowledged && version <= written && len(value) == valueBytes {
+		sequence := int64(binary.BigEndian.Uint64(value))
+		if sequence >= s.acknowledgedSequence && sequence <= written &&
+			bytes.Equal(value[sequenceBytes:], s.value[sequenceBytes:]) {
+			return nil
+		}
+	}
+	return fmt.Errorf("group %d key %s: %d writes acknowledged and %d unknown, version %d with %d bytes",
+		s.group, s.key, s.acknowledged, s.unknown, version, len(value))
+}
+
+// line is what io.multiraft.bench.load.RoundResult reads.
+func (r result) line() string {
+	sorted := slices.Sorted(slices.Values(r.latencies))
+	line := fmt.Sprintf("%d %d %d", len(sorted), r.failures, r.duration)
+	for _, fraction := range []float64{0.5, 0.95, 0.99, 0.999} {
+		var latency time.Duration
+		if len(sorted) > 0 {
+			latency = sorted[int(fraction*float64(len(sorted)))]
+		}
+		line += fmt.Sprintf(" %d", latency)
+	}
+	return line
+}

@@ -1,0 +1,80 @@
+package main
+
+import (
+	"errors"
+	"strings"
+	"testing"
+	"time"
+)
+
+// oneKey keeps every version of the key of a single slot.
+type oneKey struct {
+	versions []string
+	// behind is how many versions a read misses.
+	behind  int
+	failure error
+}
+
+func (k *oneKey) put(_ int, _, value string) error {
+	k.versions = append(k.versions, value)
+	return k.failure
+}
+
+func (k *oneKey) get(int, string) (int64, []byte, error) {
+	version := len(k.versions) - k.behind
+	return int64(version), []byte(k.versions[version-1]), nil
+}
+
+func writtenTwice(t *testing.T) (*workload, *oneKey) {
+	key := &oneKey{}
+	load := &workload{store: key, groups: 1}
+	for len(key.versions) < 2 {
+		if _, err := load.run(false, 1, time.Millisecond); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return load, key
+}
+
+func TestALostWriteIsFound(t *testing.T) {
+	load, key := writtenTwice(t)
+	if err := load.verify(); err != nil {
+		t.Fatal(err)
+	}
+	key.behind = 1
+	if load.verify() == nil {
+		t.Error("the last write is missing, and verify accepts that")
+	}
+}
+
+func TestAStaleReadEndsTheRound(t *testing.T) {
+	load, key := writtenTwice(t)
+	key.behind = 1
+	_, err := load.run(true, 1, time.Minute)
+	if err == nil || !strings.Contains(err.Error(), "not linearizable") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestAFailedWriteMayBeThereOrNot(t *testing.T) {
+	load, key := writtenTwice(t)
+	key.failure = errors.New("timed out")
+	if load.slots[0].write() == nil {
+		t.Fatal("the write did not fail")
+	}
+	for key.behind = 0; key.behind <= 1; key.behind++ {
+		if err := load.verify(); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func TestLineHasCountsAndPercentilesInNanoseconds(t *testing.T) {
+	round := result{failures: 2, duration: time.Second}
+	for latency := time.Duration(999); latency >= 0; latency-- {
+		round.latencies = append(round.latencies, latency)
+	}
+	if line := round.line(); line != "1000 2 1000000000 500 950 990 999" {
+		t.Error(line)
+	}
+}
