@@ -8,6 +8,7 @@ import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.group.loop.WorkerThreads;
 import io.multiraft.node.group.manager.GroupHost;
 import io.multiraft.node.group.manager.GroupManager;
+import io.multiraft.node.group.manager.Handover;
 import io.multiraft.node.group.manager.NodeDisk;
 import io.multiraft.node.group.manager.PeeringConfig;
 import io.multiraft.node.log.LogDriver;
@@ -346,19 +347,18 @@ public final class MultiraftNode {
 
   private void transferLeaderships(long timeoutMillis) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    groups.manager().setDraining(true);
-    int led = groups.manager().transferLeaderships();
-    int before = led;
+    Handover handover = groups.manager().beginHandover();
+    long before = handover.leaderships();
     try {
-      while (led > 0 && System.nanoTime() - deadline < 0) {
+      while (handover.transferLeaderships() && System.nanoTime() - deadline < 0) {
         Thread.sleep(TRANSFER_POLL_MILLIS);
-        led = groups.manager().transferLeaderships();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     if (before > 0) {
-      LOG.info("Transferred {} of {} leaderships", before - led, before);
+      LOG.info(
+          "Transferred {} of {} leaderships", Math.max(0, before - handover.leaderships()), before);
     }
   }
 

@@ -20,8 +20,6 @@ import io.multiraft.node.log.PinnedSegment;
 import io.multiraft.node.log.RecoveredState;
 import io.multiraft.node.port.shared.ClientRules;
 import io.multiraft.node.port.shared.RaftGroupDispatcher;
-import io.multiraft.node.raft.Role;
-import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.wire.ResultCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -358,26 +356,20 @@ public final class GroupManager {
       admission.setDraining(on);
     }
     if (on) {
-      transferLeaderships();
+      new Handover(registry).transferLeaderships();
     }
   }
 
   /**
-   * Transfers the leadership of all groups that have other voters.
-   *
-   * @return number of groups whose leadership can be transferred
+   * The node is about to stop: it drains, and its members refuse leaderships that others hand over.
+   * Nodes that stop together would otherwise pass them back and forth.
    */
-  public int transferLeaderships() {
-    int led = 0;
-    for (Replica group : registry.running()) {
-      GroupStatus status = group.server().status();
-      boolean hasOthers = status.members().stream().filter(ServerConfig::isVoter).count() > 1;
-      if (status.role() == Role.LEADER && hasOthers) {
-        led++;
-        group.server().transferLeadership(OptionalInt.empty());
-      }
+  public Handover beginHandover() {
+    synchronized (registry) {
+      admission.setDraining(true);
     }
-    return led;
+    registry.running().forEach(Replica::refuseTransfers);
+    return new Handover(registry);
   }
 
   /**

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Callers that wait for a leadership transfer to end. Used on the group's event loop. */
 final class PendingLeadershipTransfers {
+  private static final String NOBODY = "no member can take over leadership now";
+
   private record Waiting(CompletableFuture<Integer> done, int formerLeader, long deadlineNanos) {}
 
   private final List<Waiting> waiting = new ArrayList<>();
@@ -20,6 +22,7 @@ final class PendingLeadershipTransfers {
 
   void begin(
       RaftCore core, int target, CompletableFuture<Integer> done, long now, long timeoutNanos) {
+    failIfRefused(core); // the core forgets that with the next transfer
     int leader = core.leaderServerId();
     int underWay = core.transferTarget();
     if (underWay != Role.NO_LEADER && (target == 0 || target == underWay)) {
@@ -33,7 +36,7 @@ final class PendingLeadershipTransfers {
     } else if (target == leader) {
       done.complete(leader);
     } else if (!core.transferLeadership(target, now)) {
-      fail(done, Reason.NOT_LEADER, "no member can take over leadership now");
+      fail(done, Reason.NOT_LEADER, NOBODY);
     } else {
       waiting.add(new Waiting(done, leader, now + timeoutNanos));
     }
@@ -41,6 +44,7 @@ final class PendingLeadershipTransfers {
 
   /** Completes transfers after a leader change, and fails those that have timed out. */
   void check(RaftCore core, long nowNanos) {
+    failIfRefused(core);
     waiting.removeIf(
         transfer -> {
           int leader = core.leaderServerId();
@@ -56,8 +60,18 @@ final class PendingLeadershipTransfers {
         });
   }
 
+  private void failIfRefused(RaftCore core) {
+    if (core.isTransferRefusedByAll()) {
+      failAll(Reason.NOT_LEADER, NOBODY);
+    }
+  }
+
   void stop(String why) {
-    waiting.forEach(transfer -> fail(transfer.done(), Reason.STOPPED, why));
+    failAll(Reason.STOPPED, why);
+  }
+
+  private void failAll(Reason reason, String why) {
+    waiting.forEach(transfer -> fail(transfer.done(), reason, why));
     waiting.clear();
   }
 

@@ -233,6 +233,11 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     return asServerId == serverId && status.leads(term);
   }
 
+  /** From now on this replica does not take over when its leader asks it to. Any thread. */
+  public void refuseTransfers() {
+    executor.execute(core::refuseTransfers);
+  }
+
   /** Applies a durable change of owner; completes when the status shows it. Any thread. */
   public CompletableFuture<Void> changeOwner(GroupSpec owned) {
     CompletableFuture<Void> shown = new CompletableFuture<>();

@@ -3,6 +3,8 @@ package io.multiraft.node.raft.core;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.RaftMessage.TimeoutNowRequest;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Transfers leadership to another member (Raft thesis, section 3.10), on request or because the
@@ -15,6 +17,12 @@ final class LeadershipTransfer {
   private final RaftState state;
   private final Replication replication;
   private PendingTransfer transfer;
+
+  /** Whether any follower may take over, and those that have refused since {@link #begin}. */
+  private boolean toAnyFollower;
+
+  private Set<Integer> refused = Set.of();
+  private boolean refusedByAll;
   private boolean steppingDown;
   private boolean hasSentTimeoutNow;
   private long retryNanos;
@@ -36,6 +44,13 @@ final class LeadershipTransfer {
     if (transfer != null && (transfer.isTimeoutNowSent() || transfer.targetServerId() == target)) {
       return transfer.targetServerId() == target;
     }
+    toAnyFollower = targetServerId == 0;
+    refused = Set.of();
+    refusedByAll = false;
+    return transferTo(target);
+  }
+
+  private boolean transferTo(int target) {
     if (target == state.selfServerId() || !mayLead(target)) {
       return false;
     }
@@ -76,11 +91,21 @@ final class LeadershipTransfer {
     return transfer != null && transfer.isTimeoutNowSent();
   }
 
-  /** The target refused to take over. */
+  /** The target refused to take over. Tries the next follower, if any may take over. */
   void targetRefused(long correlation) {
-    if (transfer != null && transfer.isTimeoutNow(correlation)) {
-      transfer = null;
+    if (transfer == null || !transfer.isTimeoutNow(correlation)) {
+      return;
     }
+    Set<Integer> all = new HashSet<>(refused);
+    all.add(transfer.targetServerId());
+    refused = all;
+    transfer = null;
+    refusedByAll = toAnyFollower && !transferTo(bestFollowerExcept(refused));
+  }
+
+  /** Whether the last transfer was to any follower, and all that could take over have refused. */
+  boolean isRefusedByAll() {
+    return refusedByAll;
   }
 
   /** Aborts the transfer if the new configuration does not allow the target to lead. */
@@ -146,10 +171,15 @@ final class LeadershipTransfer {
 
   /** Returns the live follower with the longest log, 0 if there is none. */
   private int bestFollower() {
+    return bestFollowerExcept(Set.of());
+  }
+
+  private int bestFollowerExcept(Set<Integer> excluded) {
     int best = 0;
     for (ServerConfig server : state.membership().inForce().servers()) {
       int serverId = server.serverId();
       if (serverId != state.selfServerId()
+          && !excluded.contains(serverId)
           && mayLead(serverId)
           && replication.isLive(serverId)
           && (best == 0 || isBetter(serverId, best))) {

@@ -207,6 +207,19 @@ public final class RaftCore {
   }
 
   /**
+   * From now on this member does not take over when its leader asks it to, because it will stop
+   * soon. It can still be elected when there is no leader.
+   */
+  public void refuseTransfers() {
+    raft.transfers().refuseTransfers();
+  }
+
+  /** Whether all followers have refused this leader's last transfer to the best of them. */
+  public boolean isTransferRefusedByAll() {
+    return isLeader() && raft.leadership().transfer().isRefusedByAll();
+  }
+
+  /**
    * Proposes a change of the members if this member leads and the change is possible now. One at a
    * time: each takes effect when it is committed (wire protocol, section 8.2).
    *

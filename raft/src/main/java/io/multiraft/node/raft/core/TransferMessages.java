@@ -13,6 +13,7 @@ final class TransferMessages {
   private final RaftState state;
   private final Raft raft;
   private final Election election;
+  private boolean refusesTransfers;
 
   TransferMessages(RaftState state, Raft raft, Election election) {
     this.state = state;
@@ -41,13 +42,19 @@ final class TransferMessages {
     return true;
   }
 
+  /** This member will not take over when its leader asks it to. */
+  void refuseTransfers() {
+    refusesTransfers = true;
+  }
+
   /** The leader wants this member to take over. Returns whether it should campaign now. */
   boolean acceptTimeoutNow(int fromServerId, TimeoutNowRequest request) {
     boolean accepted =
         request.term() == state.term()
             && state.leaderServerId() == fromServerId
             && raft.leadership() == null
-            && election.mayLead();
+            && election.mayLead()
+            && !refusesTransfers;
     answer(fromServerId, request.correlation(), accepted);
     if (accepted) {
       election.leaderResigned();

@@ -2,6 +2,7 @@ package io.multiraft.node.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.raft.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +47,57 @@ class LeadershipTransferTranscriptTest {
         2 -> 1 append 4/2c behind 3/1, term 2, commit 3
         2 -> 3 append 4/2c behind 3/1, term 2, commit 3
         """);
+  }
+
+  @Test
+  void asksNextFollowerIfTheBestOneRefuses() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.core(2).refuseTransfers();
+    s.fresh();
+    s.transfer(1, 0);
+    s.exchange(1, 2);
+    s.expect(
+        """
+        1 transfers to 0: true
+        1 -> 2 take over, term 1
+        2 -> 1 not agreed
+        1 -> 3 take over, term 1
+        """);
+    assertThat(s.core(1).isTransferRefusedByAll()).isFalse();
+    s.deliverAll();
+    assertThat(s.core(3).role()).isEqualTo(Role.LEADER);
+  }
+
+  @Test
+  void keepsLeadingIfAllFollowersRefuse() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.core(2).refuseTransfers();
+    s.core(3).refuseTransfers();
+    s.transfer(1, 0);
+    s.deliverAll();
+    assertThat(s.core(1).isTransferRefusedByAll()).isTrue();
+    assertThat(s.propose(1, 1)).isEqualTo(new Proposal.Appended(2, 1));
+  }
+
+  @Test
+  void asksNobodyElseIfTheNamedTargetRefuses() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.core(2).refuseTransfers();
+    s.transfer(1, 2);
+    s.deliverAll();
+    assertThat(s.core(1).role()).isEqualTo(Role.LEADER);
+    assertThat(s.core(1).isTransferRefusedByAll()).isFalse();
+  }
+
+  @Test
+  void memberThatRefusesTransfersCanBeElected() {
+    Scenario s = Scenario.of(3);
+    s.core(2).refuseTransfers();
+    s.elect(2);
+    assertThat(s.core(2).role()).isEqualTo(Role.LEADER);
   }
 
   @Test
