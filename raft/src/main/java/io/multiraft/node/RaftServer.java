@@ -63,7 +63,8 @@ public interface RaftServer {
   CompletableFuture<Void> readBarrier();
 
   /**
-   * Transfers leadership and completes when the new leader is elected.
+   * Transfers leadership and completes when the new leader is elected. A member whose node is
+   * stopping refuses to take over.
    *
    * @param targetServerId the new leader, or empty for the most suitable follower
    * @return the new leader's server id

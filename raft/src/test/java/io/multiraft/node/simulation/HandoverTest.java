@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.GroupStatus;
 import io.multiraft.node.group.manager.Handover;
+import io.multiraft.node.wire.MessageType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +47,22 @@ class HandoverTest {
         .isTrue();
     assertThat(nodes.leader().status().serverId()).isEqualTo(staying);
     assertThat(nodes.leader().status().term()).isEqualTo(before.term() + 1);
+  }
+
+  @Test
+  void triesAgainWhenSilentFollowersAnswer() {
+    nodes.dropped = frame -> frame.type() == MessageType.APPEND_ENTRIES_RESPONSE;
+    nodes.run(2 * ThreeNodes.ELECTION_NANOS, Set.of(before.serverId()));
+    Handover handover = nodes.nodes.get(before.serverId()).groups().beginHandover();
+    assertThat(handover.transferLeaderships()).isTrue();
+    nodes.run(ThreeNodes.ELECTION_NANOS / 10, Set.of());
+    assertThat(handover.leaderships()).isOne();
+
+    nodes.dropped = frame -> false;
+    nodes.run(ThreeNodes.ELECTION_NANOS, Set.of());
+    assertThat(handover.transferLeaderships()).isTrue();
+    nodes.run(ThreeNodes.ELECTION_NANOS, Set.of());
+    assertThat(handover.leaderships()).isZero();
   }
 
   @Test

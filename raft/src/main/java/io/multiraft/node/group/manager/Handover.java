@@ -1,8 +1,8 @@
 package io.multiraft.node.group.manager;
 
 import io.multiraft.node.GroupStatus;
-import io.multiraft.node.RaftException;
 import io.multiraft.node.group.replica.Replica;
+import io.multiraft.node.group.replica.TransferRefusedException;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class Handover {
   private final GroupRegistry registry;
 
-  /** By group id, the term in which no member could take over. */
+  /** By group id, the term in which the other members refused to take over. */
   private final Map<Integer, Long> keptTerms = new ConcurrentHashMap<>();
 
   Handover(GroupRegistry registry) {
@@ -31,7 +31,7 @@ public final class Handover {
   }
 
   /**
-   * Starts or continues the transfers, except those that nobody could take.
+   * Starts or continues the transfers, except those that were refused.
    *
    * @return whether there are any
    */
@@ -51,8 +51,7 @@ public final class Handover {
   }
 
   private void ended(GroupStatus before, Throwable failure) {
-    if (failure instanceof RaftException refused
-        && refused.reason() == RaftException.Reason.NOT_LEADER) {
+    if (failure != null && failure.getCause() instanceof TransferRefusedException) {
       keptTerms.put(before.groupId(), before.term());
     }
   }

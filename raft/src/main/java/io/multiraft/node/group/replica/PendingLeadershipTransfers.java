@@ -10,8 +10,6 @@ import java.util.concurrent.CompletableFuture;
 
 /** Callers that wait for a leadership transfer to end. Used on the group's event loop. */
 final class PendingLeadershipTransfers {
-  private static final String NOBODY = "no member can take over leadership now";
-
   private record Waiting(CompletableFuture<Integer> done, int formerLeader, long deadlineNanos) {}
 
   private final List<Waiting> waiting = new ArrayList<>();
@@ -36,7 +34,7 @@ final class PendingLeadershipTransfers {
     } else if (target == leader) {
       done.complete(leader);
     } else if (!core.transferLeadership(target, now)) {
-      fail(done, Reason.NOT_LEADER, NOBODY);
+      fail(done, Reason.NOT_LEADER, "no member can take over leadership now");
     } else {
       waiting.add(new Waiting(done, leader, now + timeoutNanos));
     }
@@ -61,17 +59,18 @@ final class PendingLeadershipTransfers {
   }
 
   private void failIfRefused(RaftCore core) {
-    if (core.isTransferRefusedByAll()) {
-      failAll(Reason.NOT_LEADER, NOBODY);
+    if (!waiting.isEmpty() && core.isTransferRefused()) {
+      Exception cause = new TransferRefusedException();
+      failAll(new RaftException(Reason.NOT_LEADER, cause.getMessage(), cause));
     }
   }
 
   void stop(String why) {
-    failAll(Reason.STOPPED, why);
+    failAll(new RaftException(Reason.STOPPED, why));
   }
 
-  private void failAll(Reason reason, String why) {
-    waiting.forEach(transfer -> fail(transfer.done(), reason, why));
+  private void failAll(RaftException failure) {
+    waiting.forEach(transfer -> transfer.done().completeExceptionally(failure));
     waiting.clear();
   }
 

@@ -100,11 +100,11 @@ final class LeadershipTransfer {
     all.add(transfer.targetServerId());
     refused = all;
     transfer = null;
-    refusedByAll = toAnyFollower && !transferTo(bestFollowerExcept(refused));
+    refusedByAll = !toAnyFollower || !transferTo(bestFollowerExcept(refused));
   }
 
-  /** Whether the last transfer was to any follower, and all that could take over have refused. */
-  boolean isRefusedByAll() {
+  /** Whether the last transfer has ended because all that were asked have refused. */
+  boolean isRefused() {
     return refusedByAll;
   }
 

@@ -208,15 +208,15 @@ public final class RaftCore {
 
   /**
    * From now on this member does not take over when its leader asks it to, because it will stop
-   * soon. It can still be elected when there is no leader.
+   * soon. It still leads if the leader cannot go on.
    */
   public void refuseTransfers() {
     raft.transfers().refuseTransfers();
   }
 
-  /** Whether all followers have refused this leader's last transfer to the best of them. */
-  public boolean isTransferRefusedByAll() {
-    return isLeader() && raft.leadership().transfer().isRefusedByAll();
+  /** Whether this leader's last transfer has ended because all that were asked have refused. */
+  public boolean isTransferRefused() {
+    return isLeader() && raft.leadership().transfer().isRefused();
   }
 
   /**

@@ -49,12 +49,14 @@ final class TransferMessages {
 
   /** The leader wants this member to take over. Returns whether it should campaign now. */
   boolean acceptTimeoutNow(int fromServerId, TimeoutNowRequest request) {
+    // A leader that is no longer a voter steps down without waiting for the answer.
+    boolean refuses = refusesTransfers && state.membership().isVoter(fromServerId);
     boolean accepted =
         request.term() == state.term()
             && state.leaderServerId() == fromServerId
             && raft.leadership() == null
             && election.mayLead()
-            && !refusesTransfers;
+            && !refuses;
     answer(fromServerId, request.correlation(), accepted);
     if (accepted) {
       election.leaderResigned();

@@ -2,6 +2,7 @@ package io.multiraft.node.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,7 @@ class LeadershipTransferTranscriptTest {
         2 -> 1 not agreed
         1 -> 3 take over, term 1
         """);
-    assertThat(s.core(1).isTransferRefusedByAll()).isFalse();
+    assertThat(s.core(1).isTransferRefused()).isFalse();
     s.deliverAll();
     assertThat(s.core(3).role()).isEqualTo(Role.LEADER);
   }
@@ -77,7 +78,7 @@ class LeadershipTransferTranscriptTest {
     s.core(3).refuseTransfers();
     s.transfer(1, 0);
     s.deliverAll();
-    assertThat(s.core(1).isTransferRefusedByAll()).isTrue();
+    assertThat(s.core(1).isTransferRefused()).isTrue();
     assertThat(s.propose(1, 1)).isEqualTo(new Proposal.Appended(2, 1));
   }
 
@@ -89,7 +90,19 @@ class LeadershipTransferTranscriptTest {
     s.transfer(1, 2);
     s.deliverAll();
     assertThat(s.core(1).role()).isEqualTo(Role.LEADER);
-    assertThat(s.core(1).isTransferRefusedByAll()).isFalse();
+    assertThat(s.core(1).isTransferRefused()).isTrue();
+  }
+
+  /** Such a leader asks nobody else, and its followers would wait for it. */
+  @Test
+  void memberThatRefusesTransfersTakesOverFromDemotedLeader() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.core(2).refuseTransfers();
+    s.core(3).refuseTransfers();
+    s.change(1, new MembershipChange.Demote(1));
+    s.deliverAll();
+    assertThat(s.core(2).role()).isEqualTo(Role.LEADER);
   }
 
   @Test
