@@ -17,7 +17,7 @@ import (
 
 const (
 	attemptTimeout = 5 * time.Second
-	leaderTimeout  = 50 * time.Second // less than bench/run waits for an answer
+	leaderTimeout  = time.Minute // less than bench/run waits for an answer
 	pollInterval   = 20 * time.Millisecond
 	anyKey         = "none"
 )

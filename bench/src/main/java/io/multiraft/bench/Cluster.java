@@ -10,7 +10,7 @@ import java.util.List;
 
 /** One system at work: three servers and a load. */
 final class Cluster implements AutoCloseable {
-  private static final int LIMIT_SECONDS = 60;
+  private static final int LIMIT_SECONDS = 90;
 
   private final SystemKind kind;
   private final int groups;

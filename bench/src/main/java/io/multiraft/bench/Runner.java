@@ -124,12 +124,19 @@ final class Runner {
     return Cluster.start(kind, home, place, groups, plan.serverJavaOptions());
   }
 
-  /** With each kind of request that is measured later. */
+  /**
+   * With each kind of request that is measured later. Single requests take other branches than many
+   * at a time; if they came only later, Java would compile again while they are measured.
+   */
   private void warmUp(Cluster cluster, Plan.Section section)
       throws IOException, InterruptedException {
     int millis = plan.warmUpMillis(cluster.kind(), section.groups());
     for (Request request : section.requests(cluster.kind())) {
-      RoundResult warm = cluster.load(request, section.outstanding(), millis);
+      int singleMillis = section.groups() == 1 ? millis / 5 : 0;
+      if (singleMillis > 0) {
+        cluster.load(request, 1, singleMillis);
+      }
+      RoundResult warm = cluster.load(request, section.outstanding(), millis - singleMillis);
       say(
           "%s: warmed up with %d %ss, %.0f a second",
           cluster.kind().title(),

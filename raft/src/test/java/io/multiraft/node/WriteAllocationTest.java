@@ -26,7 +26,7 @@ class WriteAllocationTest {
   private static final int GROUPS = 200;
   private static final int WRITES = 20_000;
   private static final int COMMAND_BYTES = 256;
-  private static final long MAX_BYTES_PER_WRITE = 12_000;
+  private static final long MAX_BYTES_PER_WRITE = 10_500;
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   /** Allocates nothing for a command. */
