@@ -11,6 +11,9 @@ package io.multiraft.node;
  * @param maxTakenAtOnce snapshots that a node takes at a time; other groups wait
  * @param maxSentAtOnce snapshots that a node sends at a time; others are retried later
  * @param maxReceivedAtOnce snapshots that a node receives at a time; other senders retry later
+ * @param distanceGrows whether a group with a large state takes its next snapshot later: when its
+ *     log has also grown by a quarter of the last one. Otherwise it may do little else than write
+ *     snapshots
  */
 public record SnapshotConfig(
     int distanceEntries,
@@ -19,10 +22,11 @@ public record SnapshotConfig(
     long tailBytes,
     int maxTakenAtOnce,
     int maxSentAtOnce,
-    int maxReceivedAtOnce) {
+    int maxReceivedAtOnce,
+    boolean distanceGrows) {
   /** The defaults. */
   public static final SnapshotConfig DEFAULT =
-      new SnapshotConfig(100_000, 64L << 20, 5_000, 16L << 20, 2, 4, 4);
+      new SnapshotConfig(100_000, 64L << 20, 5_000, 16L << 20, 2, 4, 4, true);
 
   public SnapshotConfig {
     check(distanceEntries > 0, "snapshot distance must be at least 1 entry");
@@ -35,9 +39,29 @@ public record SnapshotConfig(
         "at least one snapshot must be possible at a time");
   }
 
+  /** With a distance that does not grow. */
+  public SnapshotConfig(
+      int distanceEntries,
+      long distanceBytes,
+      int tailEntries,
+      long tailBytes,
+      int maxTakenAtOnce,
+      int maxSentAtOnce,
+      int maxReceivedAtOnce) {
+    this(
+        distanceEntries,
+        distanceBytes,
+        tailEntries,
+        tailBytes,
+        maxTakenAtOnce,
+        maxSentAtOnce,
+        maxReceivedAtOnce,
+        false);
+  }
+
   /**
-   * Returns a copy that takes snapshots after this many entries or bytes of commands, and keeps no
-   * more than that in the log for slow followers.
+   * Returns a copy that takes snapshots after this many entries or bytes of commands, whatever the
+   * size of the state, and keeps no more than that in the log for slow followers.
    */
   public SnapshotConfig withDistance(int entries, long bytes) {
     return new SnapshotConfig(
@@ -48,6 +72,19 @@ public record SnapshotConfig(
         maxTakenAtOnce,
         maxSentAtOnce,
         maxReceivedAtOnce);
+  }
+
+  /** Returns a copy with {@link #distanceGrows}. */
+  public SnapshotConfig withGrowingDistance() {
+    return new SnapshotConfig(
+        distanceEntries,
+        distanceBytes,
+        tailEntries,
+        tailBytes,
+        maxTakenAtOnce,
+        maxSentAtOnce,
+        maxReceivedAtOnce,
+        true);
   }
 
   private static void check(boolean holds, String message) {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -50,6 +51,8 @@ import picocli.CommandLine.Spec;
       "'multiraft-node single --help' tells how."
     })
 public final class Main implements Callable<Integer> {
+  private static final int SNAPSHOT_DISTANCE_ENTRIES = 20_000;
+
   @Option(
       names = "--data",
       paramLabel = "DIR",
@@ -212,20 +215,21 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--snapshot-distance-entries",
       paramLabel = "N",
-      defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES:-20000}",
+      defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES}",
       description =
-          "Entries after which a group takes a snapshot; default 20000."
+          "Entries after which a group takes a snapshot; default 20000. Without this option and"
+              + " the next, a large group waits until its log has also grown by a quarter of its last snapshot."
               + " [MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES]")
-  private int snapshotDistanceEntries;
+  private Integer snapshotDistanceEntries;
 
   @Option(
       names = "--snapshot-distance-bytes",
       paramLabel = "N",
-      defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_BYTES:-67108864}",
+      defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_BYTES}",
       description =
           "Bytes of commands after which a group takes a snapshot; default 67108864."
               + " [MULTIRAFT_SNAPSHOT_DISTANCE_BYTES]")
-  private long snapshotDistanceBytes;
+  private Long snapshotDistanceBytes;
 
   @Option(
       names = "--lease-reads",
@@ -347,9 +351,7 @@ public final class Main implements Callable<Integer> {
               .electionTimeoutMillis(electionTimeoutMillis, heartbeatMillis)
               .shutdownTimeoutMillis(shutdownTimeoutMillis)
               .requestTimeoutMillis(requestTimeoutMillis)
-              .snapshots(
-                  SnapshotConfig.DEFAULT.withDistance(
-                      snapshotDistanceEntries, snapshotDistanceBytes))
+              .snapshots(snapshots())
               .leaseReads(leaseReads);
       if (name != null && !name.isEmpty()) {
         builder.name(name);
@@ -368,6 +370,16 @@ public final class Main implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage());
     }
+  }
+
+  SnapshotConfig snapshots() {
+    SnapshotConfig fixed =
+        SnapshotConfig.DEFAULT.withDistance(
+            Objects.requireNonNullElse(snapshotDistanceEntries, SNAPSHOT_DISTANCE_ENTRIES),
+            Objects.requireNonNullElse(
+                snapshotDistanceBytes, SnapshotConfig.DEFAULT.distanceBytes()));
+    boolean isGiven = snapshotDistanceEntries != null || snapshotDistanceBytes != null;
+    return isGiven ? fixed : fixed.withGrowingDistance();
   }
 
   private EtcdServerConfig etcd(NodeConfig config) {

@@ -2,6 +2,7 @@ package io.multiraft.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.SnapshotConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,20 @@ class MainTest {
             .execute("--data=d", "--node-id=1", option);
     assertThat(exitCode).isEqualTo(2);
     assertThat(errors.toString()).contains(cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--node-id=1, 20000, 67108864, true",
+    "--snapshot-distance-entries=20000, 20000, 67108864, false",
+    "--snapshot-distance-bytes=1000, 20000, 1000, false",
+  })
+  void snapshotDistanceGrowsUnlessItIsGiven(String option, int entries, long bytes, boolean grows) {
+    SnapshotConfig config = CommandLine.populateCommand(new Main(), "--data=d", option).snapshots();
+
+    assertThat(config.distanceEntries()).isEqualTo(entries);
+    assertThat(config.distanceBytes()).isEqualTo(bytes);
+    assertThat(config.distanceGrows()).isEqualTo(grows);
   }
 
   private static Object valueOf(CommandLine command, String option, String... arguments) {

@@ -2,7 +2,6 @@ package io.multiraft.node.group.snapshot;
 
 import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
-import io.multiraft.node.SnapshotConfig;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.apply.AppliedPosition;
 import io.multiraft.node.group.apply.Applier;
@@ -56,6 +55,10 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   private long bytesSince;
   private long notBeforeIndex;
+
+  /** Size of the last snapshot taken here; 0 for a state on disk, which is only synced. */
+  private long lastSnapshotBytes;
+
   private boolean inProgress;
 
   /** Whether the state machine on disk is being synced, without a snapshot. */
@@ -104,12 +107,12 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** Callers may still wait for a state machine that is being restored. */
   private void beginIfDue() {
-    SnapshotConfig config = context.config();
     long index = applier.applied().index();
     boolean awaited =
         !callers.isEmpty() && callers.stream().anyMatch(caller -> caller.atLeastIndex() <= index);
     boolean far =
-        index - saved.index() >= config.distanceEntries() || bytesSince >= config.distanceBytes();
+        SnapshotDistance.isReached(
+            context.config(), index - saved.index(), bytesSince, lastSnapshotBytes);
     if (awaited
         || !waitingFollowers.isEmpty()
         || (far && index > saved.index() && index >= notBeforeIndex)) {
@@ -278,13 +281,19 @@ public final class SnapshotCreator implements SnapshotCallback {
         .longTasks()
         .execute(
             () -> {
-              Throwable failure = write(owner, meta, snapshot);
-              loop.accept(() -> written(meta, bytes, failure));
+              try {
+                long fileBytes = write(owner, meta, snapshot);
+                loop.accept(() -> written(meta, bytes, fileBytes));
+              } catch (Throwable t) {
+                Throwable failure = FatalErrors.rethrowIfFatal(t);
+                loop.accept(() -> writeFailed(meta, bytes, failure));
+              }
             });
   }
 
-  /** Writes the snapshot; returns the failure, null if it is durable. */
-  private Throwable write(String owner, SnapshotMeta meta, StateMachine.Snapshot snapshot) {
+  /** Writes the snapshot; returns its size once it is durable. */
+  private long write(String owner, SnapshotMeta meta, StateMachine.Snapshot snapshot)
+      throws IOException {
     try (snapshot;
         SnapshotWriter writer = context.store().write(group.groupId(), owner, meta)) {
       // A removal stops this first and then cancels open files, so that none is left over.
@@ -295,9 +304,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       snapshot.writeTo(out);
       out.flush();
       writer.commit();
-      return null;
-    } catch (Throwable t) {
-      return FatalErrors.rethrowIfFatal(t);
+      return writer.fileBytes();
     }
   }
 
@@ -314,13 +321,14 @@ public final class SnapshotCreator implements SnapshotCallback {
     };
   }
 
-  private void written(SnapshotMeta meta, long bytes, Throwable failure) {
-    if (failure != null) {
-      bytesSince += bytes;
-      onSnapshotFailed(
-          "failed to write the snapshot at index %d: %s".formatted(meta.index(), failure));
-      return;
-    }
+  private void writeFailed(SnapshotMeta meta, long bytes, Throwable failure) {
+    bytesSince += bytes;
+    onSnapshotFailed(
+        "failed to write the snapshot at index %d: %s".formatted(meta.index(), failure));
+  }
+
+  private void written(SnapshotMeta meta, long bytes, long fileBytes) {
+    lastSnapshotBytes = applier.isOnDisk() ? 0 : fileBytes;
     if (!stopped && isNewer(meta.index())) {
       replacing = false;
       long entries = meta.index() - saved.index();

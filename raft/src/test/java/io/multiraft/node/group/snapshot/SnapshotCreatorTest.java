@@ -38,6 +38,8 @@ class SnapshotCreatorTest {
   private static final AppliedPosition BEGINNING =
       AppliedPosition.beginning(ClusterConfig.initial(List.of()));
   private static final int ENOUGH = 1_000;
+  private static final SnapshotConfig CONFIG =
+      SnapshotConfig.DEFAULT.withDistance(100, 1 << 20).withGrowingDistance();
 
   private final Queue<Runnable> poolTasks = new ArrayDeque<>();
   private final Queue<Runnable> loopTasks = new ArrayDeque<>();
@@ -71,7 +73,7 @@ class SnapshotCreatorTest {
             applier,
             saved,
             new LaggingFollowers(List::of, 1),
-            new SnapshotResources(SnapshotConfig.DEFAULT, store, null, permits, null, null, pools),
+            new SnapshotResources(CONFIG, store, null, permits, null, null, pools),
             loopTasks::add,
             () -> {});
   }
@@ -168,6 +170,27 @@ class SnapshotCreatorTest {
     assertThat(done).isNotDone();
     settle();
     assertThat(done).isCompletedWithValue(4L);
+  }
+
+  /** Each entry counts as 257 bytes, and a quarter of the first snapshot is 997 times that. */
+  @Test
+  void largeSnapshotDelaysTheNextOne() {
+    writing = out -> out.write(new byte[1_024_000]);
+    commit(100);
+    settle();
+    assertThat(saved.index()).isEqualTo(100);
+
+    writing = out -> {};
+    commit(900);
+    settle();
+    assertThat(saved.index()).isEqualTo(100);
+    commit(100);
+    settle();
+    assertThat(saved.index()).isEqualTo(1_100);
+
+    commit(100);
+    settle();
+    assertThat(saved.index()).as("after a small one").isEqualTo(1_200);
   }
 
   @Test

@@ -1,0 +1,33 @@
+package io.multiraft.node.group.snapshot;
+
+import io.multiraft.node.SnapshotConfig;
+
+/**
+ * Decides when a group's log has grown enough for another snapshot. A snapshot writes the whole
+ * state, so at a fixed distance each command would cost more the larger that is (Raft thesis,
+ * section 5.1.3).
+ */
+final class SnapshotDistance {
+  /** A growing distance allows this many bytes of snapshots for each byte of log. */
+  private static final int SNAPSHOT_BYTES_PER_LOG_BYTE = 4;
+
+  /** Counted for each entry, since small ones also take memory, and time at the next start. */
+  private static final int ENTRY_OVERHEAD_BYTES = 256;
+
+  private SnapshotDistance() {}
+
+  /**
+   * Whether a snapshot is due.
+   *
+   * @param entries since the last snapshot
+   * @param bytes of their commands
+   * @param snapshotBytes size of the last snapshot; 0 if it is unknown
+   */
+  static boolean isReached(SnapshotConfig config, long entries, long bytes, long snapshotBytes) {
+    if (entries < config.distanceEntries() && bytes < config.distanceBytes()) {
+      return false;
+    }
+    long logBytes = bytes + entries * ENTRY_OVERHEAD_BYTES;
+    return !config.distanceGrows() || logBytes >= snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE;
+  }
+}
