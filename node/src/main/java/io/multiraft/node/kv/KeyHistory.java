@@ -1,5 +1,6 @@
 package io.multiraft.node.kv;
 
+import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
 import java.util.Arrays;
 import java.util.Collections;
@@ -17,7 +18,17 @@ final class KeyHistory {
   /** Approximate size of a version's objects without key and value. */
   private static final int VERSION_BYTES = 128;
 
+  private final ByteString key;
   private volatile Versions versions = new Versions(new KeyValue[1], 0);
+
+  KeyHistory(ByteString key) {
+    this.key = key;
+  }
+
+  /** The key, to be shared by its versions. */
+  ByteString key() {
+    return key;
+  }
 
   /** The size of a version, as it counts against the quota. */
   static long bytes(KeyValue version) {

@@ -2,13 +2,11 @@ package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.PutRequest;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -44,9 +42,7 @@ final class RevisionStore {
     }
   }
 
-  private final ConcurrentNavigableMap<ByteString, KeyHistory> keys =
-      new ConcurrentSkipListMap<>(KeyRange.ORDER);
-
+  private final KeyIndex keys = new KeyIndex();
   private final RevisionLog log = new RevisionLog();
   private final LeaseTable leases = new LeaseTable();
   private final StateHash stateHash = new StateHash();
@@ -170,20 +166,13 @@ final class RevisionStore {
 
   /** Returns the key's version at this revision, or null. */
   KeyValue get(ByteString key, long atRevision) {
-    KeyHistory history = keys.get(key);
+    KeyHistory history = keys.find(key);
     return history == null ? null : history.at(atRevision);
   }
 
   /** Visits the keys of a range at this revision, in order. */
   void forEach(KeyRange range, long atRevision, Consumer<KeyValue> visitor) {
-    if (range.isEmpty()) {
-      return;
-    }
-    NavigableMap<ByteString, KeyHistory> part =
-        range.to().isPresent()
-            ? keys.subMap(range.from(), true, range.to().get(), false)
-            : keys.tailMap(range.from(), true);
-    for (KeyHistory history : part.values()) {
+    for (KeyHistory history : keys.in(range)) {
       KeyValue version = history.at(atRevision);
       if (version != null) {
         visitor.accept(version);
@@ -191,20 +180,34 @@ final class RevisionStore {
     }
   }
 
-  void put(ByteString key, ByteString value, long lease) {
+  /**
+   * Writes a key. Searches for it only once, since that is most of the work in a large store.
+   *
+   * @return the previous version, or null
+   */
+  KeyValue put(PutRequest request) {
     long newRevision = nextRevision();
-    KeyValue previous = get(key, newRevision);
-    leases.moveKey(previous == null ? key : previous.getKey(), leaseOf(previous), lease);
-    KeyValue version =
+    KeyHistory history = keys.findOrAdd(request.getKey());
+    KeyValue previous = history.at(newRevision);
+    KeyValue.Builder version =
         KeyValue.newBuilder()
-            .setKey(previous == null ? key : previous.getKey())
-            .setValue(value)
-            .setLease(lease)
-            .setCreateRevision(previous == null ? newRevision : previous.getCreateRevision())
-            .setModRevision(newRevision)
-            .setVersion(previous == null ? 1 : previous.getVersion() + 1)
-            .build();
-    append(previous, version);
+            .setKey(history.key())
+            .setValue(request.getValue())
+            .setLease(request.getLease())
+            .setModRevision(newRevision);
+    if (previous == null) {
+      version.setCreateRevision(newRevision).setVersion(1);
+    } else {
+      version.setCreateRevision(previous.getCreateRevision()).setVersion(previous.getVersion() + 1);
+      if (request.getIgnoreValue()) {
+        version.setValue(previous.getValue());
+      }
+      if (request.getIgnoreLease()) {
+        version.setLease(previous.getLease());
+      }
+    }
+    append(history, previous, version.build());
+    return previous;
   }
 
   private static long leaseOf(KeyValue version) {
@@ -213,21 +216,22 @@ final class RevisionStore {
 
   /** Deletes a key that exists. */
   void delete(ByteString key) {
-    KeyValue previous = get(key, nextRevision());
-    leases.moveKey(key, leaseOf(previous), 0);
-    append(previous, KeyValue.newBuilder().setKey(key).setModRevision(nextRevision()).build());
+    KeyHistory history = keys.find(key);
+    KeyValue deletion =
+        KeyValue.newBuilder().setKey(history.key()).setModRevision(nextRevision()).build();
+    append(history, history.at(nextRevision()), deletion);
   }
 
-  private void append(KeyValue previous, KeyValue version) {
+  private void append(KeyHistory history, KeyValue previous, KeyValue version) {
     changed = true;
-    stateHash.update(previous, version);
-    addVersion(version);
+    addVersion(history, previous, version);
     log.append(version);
   }
 
-  private void addVersion(KeyValue version) {
-    ByteString key = version.getKey();
-    keys.computeIfAbsent(key, ignored -> new KeyHistory()).append(version);
+  private void addVersion(KeyHistory history, KeyValue previous, KeyValue version) {
+    leases.moveKey(version.getKey(), leaseOf(previous), version.getLease());
+    stateHash.update(previous, version);
+    history.append(version);
     long size = KeyHistory.bytes(version);
     largestVersionBytes = Math.max(largestVersionBytes, size);
     addBytes(size);
@@ -273,7 +277,7 @@ final class RevisionStore {
         });
     long below = 0;
     for (ByteString key : changedKeys) {
-      KeyHistory history = keys.get(key);
+      KeyHistory history = keys.find(key);
       below += history == null ? 0 : history.bytesBelow(upTo);
     }
     addBytes(pinnedBytes - below);
@@ -336,7 +340,7 @@ final class RevisionStore {
   }
 
   private void free(ByteString key, long upTo) {
-    KeyHistory history = keys.get(key);
+    KeyHistory history = keys.find(key);
     if (history != null) {
       addBytes(-history.compact(upTo));
       if (history.isEmpty()) {
@@ -352,7 +356,7 @@ final class RevisionStore {
 
   /** Visits the histories of all keys, in order. */
   void forEachHistory(Consumer<KeyHistory> visitor) {
-    keys.values().forEach(visitor);
+    keys.all().forEach(visitor);
   }
 
   /** Fills an empty store. The caller must validate the versions. */
@@ -366,9 +370,15 @@ final class RevisionStore {
 
     /** Adds a version from before the compacted revision that is still readable there. */
     void base(KeyValue version) {
-      stateHash.update(null, version);
-      addVersion(version);
-      leases.moveKey(version.getKey(), 0, version.getLease());
+      add(version, null);
+    }
+
+    /** Returns the version as it is stored: all versions of a key share its bytes. */
+    private KeyValue add(KeyValue read, KeyValue previous) {
+      KeyHistory history = keys.findOrAdd(read.getKey());
+      KeyValue version = read.toBuilder().setKey(history.key()).build();
+      addVersion(history, previous, version);
+      return version;
     }
 
     /**
@@ -377,15 +387,12 @@ final class RevisionStore {
      * @param previous the key's previous version, or null
      */
     void change(KeyValue change, KeyValue previous) {
-      stateHash.update(previous, change);
-      addVersion(change);
+      log.append(add(change, previous));
       // Watches still read a deletion at the compacted revision, but the history does not
       // contain it, nor a version that the same transaction had put.
       if (KeyHistory.isDeletion(change) && change.getModRevision() <= compactedRevision) {
         free(change.getKey(), compactedRevision);
       }
-      log.append(change);
-      leases.moveKey(change.getKey(), leaseOf(previous), change.getLease());
     }
   }
 

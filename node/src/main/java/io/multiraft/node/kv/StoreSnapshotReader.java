@@ -146,9 +146,7 @@ final class StoreSnapshotReader {
           modRevision <= compactedRevision || isNext(previous, change),
           "version does not follow the previous one");
     }
-    KeyValue shared =
-        previous == null ? change : change.toBuilder().setKey(previous.getKey()).build();
-    restorer.change(shared, previous);
+    restorer.change(change, previous);
   }
 
   private static boolean isVersion(KeyValue version) {

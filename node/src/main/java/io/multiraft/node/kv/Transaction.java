@@ -163,17 +163,11 @@ final class Transaction {
 
   /** Executes a put that has passed {@link #checkPut}. */
   static PutResponse put(RevisionStore store, PutRequest request) {
-    KeyValue previous = store.get(request.getKey(), store.writerRevision());
+    KeyValue previous = store.put(request);
     PutResponse.Builder response = PutResponse.newBuilder().setHeader(header(store.nextRevision()));
     if (request.getPrevKv() && previous != null) {
       response.setPrevKv(previous);
     }
-    boolean keepsValue = request.getIgnoreValue() && previous != null;
-    boolean keepsLease = request.getIgnoreLease() && previous != null;
-    store.put(
-        request.getKey(),
-        keepsValue ? previous.getValue() : request.getValue(),
-        keepsLease ? previous.getLease() : request.getLease());
     return response.build();
   }
 

@@ -226,7 +226,7 @@ class StoreSnapshotTest {
     RevisionStore store = new RevisionStore();
     RevisionStore.Pin pin = store.pin();
     for (int i = 0; i < 100; i++) {
-      store.put(ByteString.copyFromUtf8("k"), ByteString.EMPTY, 0);
+      store.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
       store.publish();
       store.compact(store.revision());
       RevisionStore.Pin next = store.pin();
