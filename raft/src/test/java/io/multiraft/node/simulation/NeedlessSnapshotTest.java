@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.replica.ReplicaInspector;
 import io.multiraft.node.port.shared.RaftCaller;
-import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
@@ -13,7 +12,6 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.SnapshotInfo;
 import io.multiraft.node.wire.SnapshotSyncRequest;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -58,28 +56,16 @@ class NeedlessSnapshotTest {
                 core.commitIndex(),
                 List.of(new SnapshotSyncRequest(info, 0, false, new byte[0]).toEntry(core.term())))
             .extended(1, 42);
-    List<ResponseFrame> answers = new ArrayList<>();
+    Responses responses = new Responses();
     RaftCaller caller = new RaftCaller(Optional.of(nodes.nodes.get(leader).ref()), "the leader");
-    ReplicaInspector.request(follower, first, caller, new Answers(answers));
+    ReplicaInspector.request(follower, first, caller, responses);
     nodes.run(WHILE_NANOS, Set.of());
-    assertThat(answers).singleElement().matches(ResponseFrame::accepted);
+    assertThat(responses.given).singleElement().matches(ResponseFrame::accepted);
     assertThat(isWaiting()).isTrue();
   }
 
   private boolean isWaiting() {
     return ReplicaInspector.expire(follower, nodes.world.nowNanos());
-  }
-
-  private record Answers(List<ResponseFrame> given) implements Responder {
-    @Override
-    public void respond(ResponseFrame response) {
-      given.add(response);
-    }
-
-    @Override
-    public void drop() {
-      throw new AssertionError("the request is dropped");
-    }
   }
 
   @Test

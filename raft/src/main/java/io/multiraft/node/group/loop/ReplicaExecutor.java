@@ -2,7 +2,6 @@ package io.multiraft.node.group.loop;
 
 import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -49,26 +48,29 @@ public final class ReplicaExecutor {
    * stopped.
    */
   public void execute(Runnable action, Consumer<RaftException> refused) {
+    loop.execute(group, () -> run(action, refused));
+  }
+
+  /** Like {@link #execute(Runnable, Consumer)} for a call that may time out. */
+  public void call(Runnable action, Consumer<RaftException> refused) {
     loop.execute(
         group,
         () -> {
-          if (stopped) {
-            refused.accept(new RaftException(Reason.STOPPED, group + " has stopped"));
-          } else {
-            action.run();
-            loop.markDirty(group);
+          if (run(action, refused)) {
+            loop.markWaiting(group);
           }
         });
   }
 
-  /** Like {@link #execute(Runnable, Consumer)} for a call that may time out. */
-  public void execute(Runnable action, CompletableFuture<?> waiting) {
-    execute(
-        () -> {
-          action.run();
-          loop.markWaiting(group);
-        },
-        waiting::completeExceptionally);
+  /** Returns false if the replica has stopped. */
+  private boolean run(Runnable action, Consumer<RaftException> refused) {
+    if (stopped) {
+      refused.accept(new RaftException(Reason.STOPPED, group + " has stopped"));
+      return false;
+    }
+    action.run();
+    loop.markDirty(group);
+    return true;
   }
 
   /**

@@ -14,7 +14,6 @@ import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Handles client requests that arrive over the wire, directly or forwarded by another member (wire
@@ -23,11 +22,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ClientRequests {
   private static final byte[] NOTHING = {};
-
-  /** Log index of the last command of a request, 0 until it is appended. */
-  private static final class Position {
-    private long index;
-  }
 
   private final int serverId;
   private final RaftCore core;
@@ -65,12 +59,10 @@ final class ClientRequests {
       responder.respond(answer(request, false, 0, ResultCode.BAD_REQUEST, NOTHING));
       return;
     }
-    Position position = new Position();
-    CompletableFuture<byte[]> last =
-        proposer.enqueueForwarded(
-            request.entries(), deadlineNanos, index -> position.index = index);
-    last.whenComplete(
-        (result, failure) -> responder.respond(outcome(request, position.index, result, failure)));
+    proposer.enqueueForwarded(
+        request.entries(),
+        deadlineNanos,
+        (index, result, failure) -> responder.respond(outcome(request, index, result, failure)));
   }
 
   /** A valid proposal has at least one entry and only commands. */
@@ -85,7 +77,7 @@ final class ClientRequests {
   }
 
   /** Builds the response to a request whose last command was appended at this index. */
-  ResponseFrame outcome(RequestFrame request, long index, byte[] result, Throwable failure) {
+  ResponseFrame outcome(RequestFrame request, long index, byte[] result, RaftException failure) {
     ResultCode code = code(failure);
     if (code.isRefusal() && request.hasRequestId()) {
       return ResponseFrame.refusal(request, code);
@@ -106,11 +98,11 @@ final class ClientRequests {
         .withOutcome(core.leaderServerId(), code, context);
   }
 
-  private static ResultCode code(Throwable failure) {
+  private static ResultCode code(RaftException failure) {
     if (failure == null) {
       return ResultCode.OK;
     }
-    return switch (((RaftException) failure).reason()) {
+    return switch (failure.reason()) {
       case OVERLOADED, NO_SPACE -> ResultCode.BUSY;
       case TOO_LARGE -> ResultCode.BAD_REQUEST;
       case NOT_LEADER, NO_LEADER, STOPPED -> ResultCode.NOT_LEADER;

@@ -73,7 +73,7 @@ final class ForwardedProposal implements PeerResponse {
       if (!toNuRaftLeader) { // first, for a client that reads its write at once
         listener.appliedByLeader(response.sourceId(), response.term(), response.nextIndex() - 1);
       }
-      proposal.result().complete(response.context());
+      proposal.complete(response.context());
     } else {
       proposal.fail(Reason.UNKNOWN_OUTCOME, "the leader answered " + code);
     }

@@ -90,11 +90,7 @@ public final class LocalRaftServer implements RaftServer {
 
   @Override
   public CompletableFuture<byte[]> append(byte[] command) {
-    CompletableFuture<byte[]> result = new CompletableFuture<>();
-    proposer
-        .admit(command, deadlineNanos(), result)
-        .ifPresent(proposal -> executor.execute(() -> proposer.enqueue(proposal), result));
-    return result;
+    return proposer.submit(command, deadlineNanos());
   }
 
   @Override
@@ -106,7 +102,7 @@ public final class LocalRaftServer implements RaftServer {
   public CompletableFuture<Void> readBarrier() {
     CompletableFuture<Void> done = new CompletableFuture<>();
     long deadlineNanos = deadlineNanos();
-    executor.execute(() -> calls.read(done, deadlineNanos), done);
+    executor.call(() -> calls.read(done, deadlineNanos), done::completeExceptionally);
     return done;
   }
 
@@ -125,9 +121,9 @@ public final class LocalRaftServer implements RaftServer {
   public CompletableFuture<Integer> transferLeadership(OptionalInt targetServerId) {
     CompletableFuture<Integer> done = new CompletableFuture<>();
     long timeoutNanos = 3 * context.limits().raft().electionTimeoutNanos();
-    executor.execute(
+    executor.call(
         () -> calls.transferLeadership(targetServerId, done, executor.nanoTime(), timeoutNanos),
-        done);
+        done::completeExceptionally);
     return done;
   }
 
@@ -136,11 +132,11 @@ public final class LocalRaftServer implements RaftServer {
       long expectedConfigurationIndex, MembershipChange change) {
     CompletableFuture<Long> done = new CompletableFuture<>();
     long deadlineNanos = deadlineNanos();
-    executor.execute(
+    executor.call(
         () ->
             calls.changeMembership(
                 expectedConfigurationIndex, change, done, executor.nanoTime(), deadlineNanos),
-        done);
+        done::completeExceptionally);
     return done;
   }
 

@@ -3,38 +3,120 @@ package io.multiraft.node.group.replica;
 import io.multiraft.node.RaftException;
 import io.multiraft.node.raft.LogEntry;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongConsumer;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A command that waits to be proposed, forwarded or applied.
- *
- * @param entry the command, not yet appended
- * @param deadlineNanos when the call times out
- * @param forwardable whether a follower may forward it to the leader; false if it was already
- *     forwarded
- * @param result completes with the result of the state machine
- * @param appendedAt receives the index once the command is in the leader's log
- * @param trace follows the command through its steps
+ * A command that waits to be proposed, forwarded or applied. One queue or request holds it at a
+ * time, and ends it once.
  */
-record PendingProposal(
-    LogEntry entry,
-    long deadlineNanos,
-    boolean forwardable,
-    CompletableFuture<byte[]> result,
-    LongConsumer appendedAt,
-    WriteTrace trace) {
+final class PendingProposal {
+  /**
+   * Accounted per pending command in addition to its payload, so that empty commands are limited as
+   * well; a frame adds less.
+   */
+  static final int OVERHEAD_BYTES = 256;
 
-  /** A command whose index is not needed. */
-  PendingProposal(
-      LogEntry entry, long deadlineNanos, boolean forwardable, CompletableFuture<byte[]> result) {
-    this(entry, deadlineNanos, forwardable, result, index -> {}, WriteTrace.NONE);
+  /** Learns how a command ended. Any thread. */
+  interface Outcome {
+    /**
+     * @param index of the command in this member's log; 0 if this member did not append it
+     * @param result of the state machine; null if the command failed
+     * @param failure null if it succeeded
+     */
+    void ended(long index, byte[] result, RaftException failure);
+
+    /** Passes the result on to a future. */
+    static Outcome completing(CompletableFuture<byte[]> future) {
+      return (index, result, failure) -> {
+        if (failure == null) {
+          future.complete(result);
+        } else {
+          future.completeExceptionally(failure);
+        }
+      };
+    }
   }
 
-  int bytes() {
-    return entry.payload().length;
+  private final LogEntry entry;
+  private final long deadlineNanos;
+  private final boolean forwardable;
+  private final WriteTrace trace;
+  private final AtomicLong queuedBytes;
+  private final Outcome outcome;
+  private long index;
+  private long term;
+
+  /**
+   * @param entry the command, not yet appended
+   * @param forwardable whether a follower may forward it to the leader; false if it was already
+   *     forwarded
+   * @param queuedBytes of the group, which include this command until it ends
+   */
+  PendingProposal(
+      LogEntry entry,
+      long deadlineNanos,
+      boolean forwardable,
+      WriteTrace trace,
+      AtomicLong queuedBytes,
+      Outcome outcome) {
+    this.entry = entry;
+    this.deadlineNanos = deadlineNanos;
+    this.forwardable = forwardable;
+    this.trace = trace;
+    this.queuedBytes = queuedBytes;
+    this.outcome = outcome;
+  }
+
+  /** What a pending command counts against the limits of its group. */
+  static long bytes(LogEntry command) {
+    return (long) command.payload().length + OVERHEAD_BYTES;
+  }
+
+  LogEntry entry() {
+    return entry;
+  }
+
+  long deadlineNanos() {
+    return deadlineNanos;
+  }
+
+  boolean forwardable() {
+    return forwardable;
+  }
+
+  WriteTrace trace() {
+    return trace;
+  }
+
+  /** This member has appended the command as leader. */
+  void appended(long atIndex, long inTerm) {
+    index = atIndex;
+    term = inTerm;
+    trace.appended(atIndex);
+  }
+
+  long index() {
+    return index;
+  }
+
+  long term() {
+    return term;
+  }
+
+  void complete(byte[] result) {
+    end(result, null);
   }
 
   void fail(RaftException.Reason reason, String message) {
-    result.completeExceptionally(new RaftException(reason, message));
+    fail(new RaftException(reason, message));
+  }
+
+  void fail(RaftException failure) {
+    end(null, failure);
+  }
+
+  private void end(byte[] result, RaftException failure) {
+    queuedBytes.addAndGet(-bytes(entry)); // first: the caller may send its next command at once
+    outcome.ended(index, result, failure);
   }
 }

@@ -11,15 +11,13 @@ import java.util.List;
  * that are not applied yet. Used on the group's event loop.
  */
 final class ProposalQueue {
-  private record InLog(long index, long term, PendingProposal proposal) {}
-
   private final RefusedProposals refused;
   private final List<PendingProposal> toPropose = new ArrayList<>();
   private final Deque<PendingProposal> withoutLeader = new ArrayDeque<>();
-  private final Deque<InLog> inLog = new ArrayDeque<>();
+  private final Deque<PendingProposal> inLog = new ArrayDeque<>();
 
   /** Commands in the log that are traced and not committed; nearly always empty. */
-  private List<InLog> traced = List.of();
+  private List<PendingProposal> traced = List.of();
 
   ProposalQueue(RefusedProposals refused) {
     this.refused = refused;
@@ -67,20 +65,16 @@ final class ProposalQueue {
     while (!inLog.isEmpty() && inLog.peekLast().index() >= firstIndex) {
       inLog
           .removeLast()
-          .proposal()
           .fail(Reason.UNKNOWN_OUTCOME, "leadership was lost before the write was committed");
     }
-    long index = firstIndex;
     for (int i = 0; i < proposals.size(); i++) {
       PendingProposal proposal = proposals.get(i);
-      proposal.appendedAt().accept(index);
-      inLog.add(new InLog(index, term, proposal));
+      proposal.appended(firstIndex + i, term);
+      inLog.add(proposal);
       if (proposal.trace() != WriteTrace.NONE) {
-        proposal.trace().appended(index);
         traced = traced.isEmpty() ? new ArrayList<>() : traced;
-        traced.add(inLog.getLast());
+        traced.add(proposal);
       }
-      index++;
     }
   }
 
@@ -91,7 +85,7 @@ final class ProposalQueue {
           entry -> {
             boolean committed = entry.index() <= index;
             if (committed) {
-              entry.proposal().trace().next(WriteTrace.Step.APPLY);
+              entry.trace().next(WriteTrace.Step.APPLY);
             }
             return committed;
           });
@@ -101,7 +95,7 @@ final class ProposalQueue {
   /** The command at this index was applied. */
   void applied(long index, long term, byte[] result) {
     appliedUpTo(index - 1);
-    InLog head = inLog.peek();
+    PendingProposal head = inLog.peek();
     if (head != null && head.index() == index) {
       inLog.remove();
       complete(head, term == head.term() ? result : null);
@@ -123,22 +117,18 @@ final class ProposalQueue {
     while (!inLog.isEmpty() && inLog.peek().index() <= index) {
       inLog
           .remove()
-          .proposal()
           .fail(
               Reason.UNKNOWN_OUTCOME,
               "leadership was lost, and the write was replaced by a snapshot");
     }
   }
 
-  private static void complete(InLog entry, byte[] result) {
+  private static void complete(PendingProposal entry, byte[] result) {
     if (result != null) {
-      entry.proposal().result().complete(result);
+      entry.complete(result);
     } else {
-      entry
-          .proposal()
-          .fail(
-              Reason.NOT_LEADER,
-              "leadership was lost, and the write was overwritten by another entry");
+      entry.fail(
+          Reason.NOT_LEADER, "leadership was lost, and the write was overwritten by another entry");
     }
   }
 
@@ -153,11 +143,8 @@ final class ProposalQueue {
           }
           return over;
         });
-    while (!inLog.isEmpty() && isOver(inLog.peek().proposal(), nowNanos)) {
-      inLog
-          .remove()
-          .proposal()
-          .fail(Reason.UNKNOWN_OUTCOME, "timed out; the write may still be committed");
+    while (!inLog.isEmpty() && isOver(inLog.peek(), nowNanos)) {
+      inLog.remove().fail(Reason.UNKNOWN_OUTCOME, "timed out; the write may still be committed");
     }
     return !isEmpty();
   }
@@ -170,7 +157,7 @@ final class ProposalQueue {
     drain().forEach(proposal -> proposal.fail(Reason.STOPPED, why));
     withoutLeader.forEach(proposal -> proposal.fail(Reason.STOPPED, why));
     withoutLeader.clear();
-    inLog.forEach(entry -> entry.proposal().fail(Reason.UNKNOWN_OUTCOME, why));
+    inLog.forEach(entry -> entry.fail(Reason.UNKNOWN_OUTCOME, why));
     inLog.clear();
   }
 }

@@ -1,10 +1,12 @@
 package io.multiraft.node.group.replica;
 
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.group.loop.ReplicaExecutor;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.nuraft.NuRaftLink;
+import io.multiraft.node.group.replica.PendingProposal.Outcome;
 import io.multiraft.node.group.replica.RefusedProposals.Cause;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
@@ -18,19 +20,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongConsumer;
 
 /**
  * Proposes a group's commands to the local Raft core, or forwards them to the leader. Limits how
- * much one group may have pending. Used on the group's event loop, except {@link #admit} and as a
+ * much one group may have pending. Used on the group's event loop, except {@link #submit} and as a
  * listener.
  */
 final class Proposer implements ForwardedProposal.Listener {
-  /**
-   * Accounted per pending command in addition to its payload, so that empty commands are limited as
-   * well; a frame adds less.
-   */
-  private static final int COMMAND_OVERHEAD_BYTES = 256;
+  /** Of a request with several commands, only the last one is answered. */
+  @SuppressWarnings("UnnecessaryLambda") // shared by all of them
+  private static final Outcome UNANSWERED = (index, result, failure) -> {};
 
   private final ReplicaHandle group;
   private final RaftCore core;
@@ -62,45 +61,55 @@ final class Proposer implements ForwardedProposal.Listener {
     this.queue = new ProposalQueue(refused);
   }
 
-  /**
-   * Reserves queue space for a command, or fails it at once if a limit is exceeded. Any thread.
-   *
-   * @return the admitted command, empty if it was refused
-   */
-  Optional<PendingProposal> admit(
-      byte[] command, long deadlineNanos, CompletableFuture<byte[]> to) {
+  /** Proposes a command of this node, or fails it at once if a limit is exceeded. Any thread. */
+  CompletableFuture<byte[]> submit(byte[] command, long deadlineNanos) {
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
     LogEntry entry = LogEntry.checked(EntryType.APP_LOG, command);
-    WriteTrace trace = WriteTrace.begin(group.groupId(), to);
-    return admit(new PendingProposal(entry, deadlineNanos, true, to, index -> {}, trace));
+    WriteTrace trace = WriteTrace.begin(group.groupId(), result);
+    Optional<RaftException> refusal = reserve(List.of(entry));
+    if (refusal.isPresent()) {
+      result.completeExceptionally(refusal.get());
+    } else {
+      PendingProposal proposal =
+          new PendingProposal(
+              entry, deadlineNanos, true, trace, queuedBytes, Outcome.completing(result));
+      executor.call(() -> enqueue(proposal), proposal::fail);
+    }
+    return result;
   }
 
-  private Optional<PendingProposal> admit(PendingProposal proposal) {
-    long bytes = (long) proposal.bytes() + COMMAND_OVERHEAD_BYTES;
-    if (bytes > context.limits().maxCommandBytes()) {
-      refused.count(Cause.TOO_LARGE);
-      long atMost = context.limits().maxCommandBytes() - COMMAND_OVERHEAD_BYTES;
-      proposal.fail(Reason.TOO_LARGE, "the command exceeds the limit of " + atMost + " bytes");
-      return Optional.empty();
+  /** Reserves queue space for all of these commands, or returns why they are refused. */
+  private Optional<RaftException> reserve(List<LogEntry> commands) {
+    long maxBytes = context.limits().maxCommandBytes();
+    long bytes = 0;
+    for (int i = 0; i < commands.size(); i++) {
+      long more = PendingProposal.bytes(commands.get(i));
+      if (more > maxBytes) {
+        long atMost = maxBytes - PendingProposal.OVERHEAD_BYTES;
+        String why = "the command exceeds the limit of " + atMost + " bytes";
+        return refuse(Cause.TOO_LARGE, Reason.TOO_LARGE, why);
+      }
+      bytes += more;
     }
     if (isStuck.getAsBoolean()) {
-      refused.count(Cause.STATE_MACHINE_STUCK);
-      proposal.fail(Reason.OVERLOADED, "the state machine of " + group + " is stuck");
-      return Optional.empty();
+      String why = "the state machine of " + group + " is stuck";
+      return refuse(Cause.STATE_MACHINE_STUCK, Reason.OVERLOADED, why);
     }
     if (context.log().isLowOnSpace()) {
-      refused.count(Cause.DISK_FULL);
-      proposal.fail(Reason.NO_SPACE, "the disk of this node is nearly full");
-      return Optional.empty();
+      return refuse(Cause.DISK_FULL, Reason.NO_SPACE, "the disk of this node is nearly full");
     }
     boolean full = queuedBytes.addAndGet(bytes) > context.limits().maxQueuedBytes();
     if (full || context.log().overloaded()) {
-      refused.count(full ? Cause.QUEUE_FULL : Cause.LOG_OVERLOADED);
       queuedBytes.addAndGet(-bytes);
-      proposal.fail(Reason.OVERLOADED, "too many pending writes in " + group);
-      return Optional.empty();
+      Cause cause = full ? Cause.QUEUE_FULL : Cause.LOG_OVERLOADED;
+      return refuse(cause, Reason.OVERLOADED, "too many pending writes in " + group);
     }
-    proposal.result().whenComplete((done, failed) -> queuedBytes.addAndGet(-bytes));
-    return Optional.of(proposal);
+    return Optional.empty();
+  }
+
+  private Optional<RaftException> refuse(Cause cause, Reason reason, String why) {
+    refused.count(cause);
+    return Optional.of(new RaftException(reason, why));
   }
 
   /** Whether there is room for another command, unless it is a large one. Any thread. */
@@ -109,7 +118,7 @@ final class Proposer implements ForwardedProposal.Listener {
   }
 
   /** Proposes an admitted command at the end of this turn. */
-  void enqueue(PendingProposal proposal) {
+  private void enqueue(PendingProposal proposal) {
     queue.enqueue(proposal);
     executor.gathered();
   }
@@ -118,34 +127,26 @@ final class Proposer implements ForwardedProposal.Listener {
    * Proposes the commands of one forwarded request: all of them or none, since there is one
    * response. They are not forwarded again.
    *
-   * @param appendedAt receives the index of each command once it is in the log
-   * @return completes with the result of the last command
+   * @param outcome of the last command
    */
-  CompletableFuture<byte[]> enqueueForwarded(
-      List<LogEntry> commands, long deadlineNanos, LongConsumer appendedAt) {
-    List<PendingProposal> admitted = new ArrayList<>(commands.size());
-    CompletableFuture<byte[]> last = new CompletableFuture<>();
-    for (LogEntry command : commands) {
-      last = new CompletableFuture<>();
-      Optional<PendingProposal> next =
-          admit(
-              new PendingProposal(
-                  command, deadlineNanos, false, last, appendedAt, WriteTrace.NONE));
-      if (next.isEmpty()) {
-        admitted.forEach(
-            one -> one.fail(Reason.OVERLOADED, "another command of the same request was refused"));
-        return last;
-      }
-      admitted.add(next.get());
+  void enqueueForwarded(List<LogEntry> commands, long deadlineNanos, Outcome outcome) {
+    Optional<RaftException> refusal = reserve(commands);
+    if (refusal.isPresent()) {
+      outcome.ended(0, null, refusal.get());
+      return;
     }
-    admitted.forEach(this::enqueue);
-    return last;
+    for (int i = 0; i < commands.size(); i++) {
+      Outcome told = i == commands.size() - 1 ? outcome : UNANSWERED;
+      enqueue(
+          new PendingProposal(
+              commands.get(i), deadlineNanos, false, WriteTrace.NONE, queuedBytes, told));
+    }
   }
 
   /** Queues the command until a leader is known. */
   @Override
   public void notAppended(PendingProposal proposal) {
-    executor.execute(() -> queue.waitForLeader(proposal), proposal.result());
+    executor.call(() -> queue.waitForLeader(proposal), proposal::fail);
   }
 
   @Override

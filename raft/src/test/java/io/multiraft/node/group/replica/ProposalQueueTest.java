@@ -6,9 +6,12 @@ import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** Callers must get the true outcome of a write whatever happens to leadership. */
@@ -17,17 +20,28 @@ class ProposalQueueTest {
   private final RefusedProposals refused = new RefusedProposals();
   private final ProposalQueue queue = new ProposalQueue(refused);
 
-  private static PendingProposal proposal(long deadlineNanos) {
-    return new PendingProposal(
-        LogEntry.of(0, EntryType.APP_LOG, new byte[1]),
-        deadlineNanos,
-        true,
-        new CompletableFuture<>());
+  private final AtomicLong queuedBytes = new AtomicLong();
+  private final Map<PendingProposal, CompletableFuture<byte[]>> results = new HashMap<>();
+
+  private PendingProposal proposal(long deadlineNanos) {
+    LogEntry entry = LogEntry.of(0, EntryType.APP_LOG, new byte[1]);
+    queuedBytes.addAndGet(PendingProposal.bytes(entry));
+    CompletableFuture<byte[]> result = new CompletableFuture<>();
+    PendingProposal proposal =
+        new PendingProposal(
+            entry,
+            deadlineNanos,
+            true,
+            WriteTrace.NONE,
+            queuedBytes,
+            PendingProposal.Outcome.completing(result));
+    results.put(proposal, result);
+    return proposal;
   }
 
-  private static Reason reason(PendingProposal proposal) {
+  private Reason reason(PendingProposal proposal) {
     try {
-      proposal.result().join();
+      results.get(proposal).join();
       throw new AssertionError("completed");
     } catch (CompletionException e) {
       return ((RaftException) e.getCause()).reason();
@@ -40,11 +54,22 @@ class ProposalQueueTest {
     PendingProposal b = proposal(100);
     queue.appended(List.of(a, b), 5, 2);
     queue.applied(5, 2, RESULT);
-    assertThat(a.result()).isCompletedWithValue(RESULT);
-    assertThat(b.result()).isNotDone();
+    assertThat(results.get(a)).isCompletedWithValue(RESULT);
+    assertThat(results.get(b)).isNotDone();
     queue.applied(6, 2, RESULT);
-    assertThat(b.result()).isCompletedWithValue(RESULT);
+    assertThat(results.get(b)).isCompletedWithValue(RESULT);
     assertThat(queue.isEmpty()).isTrue();
+  }
+
+  @Test
+  void freesRoomBeforeTheCallerLearnsTheResult() {
+    PendingProposal a = proposal(100);
+    CompletableFuture<Long> queued = results.get(a).thenApply(result -> queuedBytes.get());
+    queue.appended(List.of(a), 5, 2);
+
+    queue.applied(5, 2, RESULT);
+
+    assertThat(queued).isCompletedWithValue(0L);
   }
 
   @Test
@@ -71,7 +96,7 @@ class ProposalQueueTest {
     queue.appended(List.of(next), 5, 4);
     assertThat(reason(old)).isEqualTo(Reason.UNKNOWN_OUTCOME);
     queue.applied(5, 4, RESULT);
-    assertThat(next.result()).isCompletedWithValue(RESULT);
+    assertThat(results.get(next)).isCompletedWithValue(RESULT);
   }
 
   @Test
@@ -95,9 +120,9 @@ class ProposalQueueTest {
     queue.waitForLeader(late);
     queue.waitForLeader(early);
     assertThat(queue.expire(101)).isTrue();
-    assertThat(early.result()).isCompletedExceptionally();
+    assertThat(results.get(early)).isCompletedExceptionally();
     assertThat(reason(early)).isEqualTo(Reason.NO_LEADER);
-    assertThat(late.result()).isNotDone();
+    assertThat(results.get(late)).isNotDone();
   }
 
   @Test
