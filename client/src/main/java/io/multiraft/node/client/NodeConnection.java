@@ -52,6 +52,9 @@ final class NodeConnection {
   private static final int SWEEPS_BEFORE_CLOSE = 30;
   private static final int NO_GROUP = 0;
 
+  /** Netty's map looks at all neighbours of a key that it removes, so ids leave gaps. */
+  private static final int ID_STEP = 2;
+
   private enum State {
     DISCONNECTED,
     CONNECTING,
@@ -129,7 +132,8 @@ final class NodeConnection {
       if (call.isDone()) {
         continue;
       }
-      long requestId = ++lastRequestId;
+      lastRequestId += ID_STEP;
+      long requestId = lastRequestId;
       RequestFrame frame = call.request(requestId);
       if (frame.bodyBytes() > maxBodyBytes) {
         call.onTooLarge(maxBodyBytes);

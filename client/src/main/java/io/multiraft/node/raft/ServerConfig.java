@@ -22,8 +22,9 @@ public record ServerConfig(
     boolean newJoiner,
     int priority) {
   public ServerConfig {
-    Objects.requireNonNull(endpoint, "endpoint");
-    Objects.requireNonNull(aux, "aux");
+    // thousands of groups name the same few nodes, which are looked up for each message
+    endpoint = Objects.requireNonNull(endpoint, "endpoint").intern();
+    aux = Objects.requireNonNull(aux, "aux").intern();
   }
 
   /** A voter of default priority. */

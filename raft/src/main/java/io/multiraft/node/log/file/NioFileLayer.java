@@ -99,7 +99,9 @@ public final class NioFileLayer implements FileLayer {
 
   @Override
   public long usableBytes(Path directory) throws IOException {
-    return Files.getFileStore(directory).getUsableSpace();
+    long bytes = directory.toFile().getUsableSpace();
+    // 0 may also be an error. A FileStore tells which, but reads the table of all mounts first.
+    return bytes > 0 ? bytes : Files.getFileStore(directory).getUsableSpace();
   }
 
   @Override

@@ -22,6 +22,9 @@ import java.util.TreeMap;
  * those without a response. Used on the connection's event loop.
  */
 final class SentRequests {
+  /** Netty's map looks at all neighbours of a key that it removes, so ids leave gaps. */
+  static final int ID_STEP = 2;
+
   private record Pending(PeerResponse response, long sentNanos) {}
 
   private final LongObjectMap<Pending> byRequestId = new LongObjectHashMap<>();
@@ -47,7 +50,8 @@ final class SentRequests {
       channel.write(request, channel.voidPromise());
       return;
     }
-    long requestId = ++lastRequestId;
+    lastRequestId += ID_STEP;
+    long requestId = lastRequestId;
     byRequestId.put(requestId, pending);
     RequestFrame frame = request.extended(outbound.groupId(), requestId);
     if (!hello.can(Hello.CAPABILITY_BATCHES) || !FrameBatch.fits(frame)) {

@@ -107,7 +107,7 @@ class ManyGroupsPortTest {
     sent.writeGathered(channel);
     sent.writeGathered(channel);
     assertThat(written()).containsExactly("4", "[1, 2, 3]", "5");
-    RequestFrame second = heartbeat(2).request().extended(2, 2);
+    RequestFrame second = heartbeat(2).request().extended(2, 2 * SentRequests.ID_STEP);
     sent.answered(ResponseFrame.to(second, 2, 3, 43, true));
     sent.answered(ResponseFrame.to(second, 2, 3, 43, true));
     assertThat(outcomes).as("once").containsExactly("2 answered");
