@@ -1,11 +1,14 @@
 package io.multiraft.node.train;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.multiraft.node.GroupStatus;
 import io.multiraft.node.dev.DevCommand.NodeStarter;
 import io.multiraft.node.dev.DevCommand.RunningNode;
 import io.multiraft.node.group.AddResult;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.raft.ServerConfig;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -73,15 +76,19 @@ public final class TrainCommand implements Callable<Integer> {
     }
     PrintStream screen = System.out;
     Path directory = null;
+    ByteArrayOutputStream nodesLog = new ByteArrayOutputStream();
     try {
+      System.setOut(new PrintStream(nodesLog, true, UTF_8)); // logging is trained, too
       directory = Files.createTempDirectory("multiraft-train");
       screen.println("Three nodes run under load for " + seconds + " s.");
       screen.println(train(directory) + " requests were answered. Java writes its cache.");
       return CommandLine.ExitCode.OK;
     } catch (IOException e) {
+      System.err.print(nodesLog.toString(UTF_8));
       System.err.println("multiraft-node train: " + e.getMessage());
       return CommandLine.ExitCode.SOFTWARE;
     } finally {
+      System.setOut(screen);
       delete(directory);
     }
   }

@@ -136,7 +136,7 @@ public final class GroupHost implements AutoCloseable {
     RaftConfig asked =
         RaftConfig.of(Duration.ofMillis(config.electionTimeoutMillis()), heartbeat)
             .withElectionTimeoutUpTo(Duration.ofMillis(config.longestElectionTimeoutMillis()))
-            .withQuiescenceAfter(heartbeat.multipliedBy(QUIESCE_AFTER_HEARTBEATS));
+            .withQuiescenceAfter(Duration.ofNanos(QUIESCE_AFTER_HEARTBEATS * heartbeatNanos));
     RaftConfig raftConfig =
         config.leaseReads() ? asked.withLeaseReads(MAX_CLOCK_DRIFT_PERCENT) : asked;
     NodeHealth health = new NodeHealth(loops, log, clock, raftConfig.electionTimeoutNanos());
