@@ -67,7 +67,7 @@ final class Operator {
     if (lost || group.isRemoving() || !group.hasMember(node.id())) {
       return;
     }
-    if (!node.isUp()) {
+    if (!node.isUp() || node.groups().draining()) {
       world.after(RETRY_NANOS, () -> add(group, node));
       return;
     }

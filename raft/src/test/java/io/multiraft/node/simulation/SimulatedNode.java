@@ -397,9 +397,21 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     List.copyOf(ended.waiters).forEach(Waiter::processGone);
   }
 
-  /** Stops as on SIGTERM: members first, then the log, which notes the clean end. */
+  /** Stops as on SIGTERM: hands leaderships over, and refuses those of others meanwhile. */
   void stopCleanly() {
     NodeProcess stopping = process;
+    stopping.host.manager().beginHandover().transferLeaderships();
+    world.after(
+        ELECTION_TIMEOUT_MILLIS * World.MILLI,
+        () -> {
+          if (process == stopping) {
+            stop(stopping);
+          }
+        });
+  }
+
+  /** Members first, then the log, which notes the clean end. */
+  private void stop(NodeProcess stopping) {
     stopping
         .host
         .manager()

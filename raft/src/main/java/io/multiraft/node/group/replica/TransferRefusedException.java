@@ -5,6 +5,6 @@ public final class TransferRefusedException extends Exception {
   private static final long serialVersionUID = 1;
 
   TransferRefusedException() {
-    super("no member that was asked takes over leadership; it may be stopping");
+    super("leadership was refused; the other members may be stopping");
   }
 }

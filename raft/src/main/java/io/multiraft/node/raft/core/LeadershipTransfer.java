@@ -44,10 +44,13 @@ final class LeadershipTransfer {
     if (transfer != null && (transfer.isTimeoutNowSent() || transfer.targetServerId() == target)) {
       return transfer.targetServerId() == target;
     }
+    refusedByAll = false;
+    if (!transferTo(target)) {
+      return false; // a pending transfer goes on as it began
+    }
     toAnyFollower = targetServerId == 0;
     refused = Set.of();
-    refusedByAll = false;
-    return transferTo(target);
+    return true;
   }
 
   private boolean transferTo(int target) {

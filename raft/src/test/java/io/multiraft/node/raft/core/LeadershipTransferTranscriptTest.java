@@ -71,6 +71,18 @@ class LeadershipTransferTranscriptTest {
   }
 
   @Test
+  void impossibleRequestDoesNotChangePendingTransfer() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.core(2).refuseTransfers();
+    s.propose(1, 1); // the target lacks it, so it is not asked yet
+    s.transfer(1, 0);
+    s.transfer(1, 9);
+    s.deliverAll();
+    assertThat(s.core(3).role()).isEqualTo(Role.LEADER);
+  }
+
+  @Test
   void keepsLeadingIfAllFollowersRefuse() {
     Scenario s = Scenario.of(3);
     s.elect(1);
