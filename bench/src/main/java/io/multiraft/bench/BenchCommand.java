@@ -123,6 +123,12 @@ public final class BenchCommand implements Callable<Integer> {
             millis != null ? millis : quick ? 1_000 : 1_500,
             warmUpMillis != null ? warmUpMillis : quick ? 10_000 : 25_000,
             serverJavaOptions);
+    if (plan.sections().isEmpty() && plan.coldStarts().isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "none of --systems %s does any of --only %s"
+              .formatted(String.join(",", systems), String.join(",", only)));
+    }
     Files.createDirectories(directory);
     Results results = append ? Results.open(file) : Results.create(file);
     int failuresBefore = results.all(Finding.Failure.class).size();
