@@ -28,6 +28,9 @@ public final class SnapshotStore {
   private static final int KEPT_SNAPSHOTS = 2;
   private static final long SPACE_CHECK_BYTES = 1 << 20;
 
+  /** The log's syncs wait behind those of snapshots, so these must be small. */
+  static final int MAX_UNSYNCED_BYTES = 4 << 20;
+
   private final FileLayer files;
   private final Path directory;
   private final long reserveBytes;
@@ -210,7 +213,7 @@ public final class SnapshotStore {
   StoredSnapshot publish(SnapshotName name, PendingFile pendingFile) throws IOException {
     boolean deleted;
     try {
-      pendingFile.file.sync();
+      pendingFile.sync();
       synchronized (this) {
         if (pendingFile.cancelled) {
           throw new IOException(
@@ -290,6 +293,8 @@ public final class SnapshotStore {
     private final Path path;
     private final FileLayer.OpenFile file;
     private long uncheckedBytes;
+    private long unsyncedBytes;
+    private boolean syncFailed;
     private boolean cancelled;
     private boolean renamed;
 
@@ -309,7 +314,25 @@ public final class SnapshotStore {
         requireSpace(uncheckedBytes);
         uncheckedBytes = 0;
       }
+      unsyncedBytes += bytes.remaining();
       file.write(bytes, position);
+      if (unsyncedBytes >= MAX_UNSYNCED_BYTES) {
+        sync();
+      }
+    }
+
+    /** After a failure the kernel may have dropped the data, and would report success next time. */
+    private void sync() throws IOException {
+      if (syncFailed) {
+        throw new IOException("an earlier sync of " + path + " failed");
+      }
+      try {
+        file.sync();
+      } catch (IOException e) {
+        syncFailed = true;
+        throw e;
+      }
+      unsyncedBytes = 0;
     }
 
     SnapshotReader reader() throws IOException {

@@ -37,6 +37,22 @@ class SnapshotStoreTest {
   }
 
   @Test
+  void syncsLargeSnapshotInPartsAndNeverKeepsItAfterAFailure() throws Exception {
+    SimulatedFiles files = new SimulatedFiles();
+    SnapshotStore store = open(files);
+    byte[] half = new byte[SnapshotStore.MAX_UNSYNCED_BYTES / 2 + 100_000];
+    try (SnapshotWriter writer = store.write(1, "uid", Workload.snapshot(10, 2))) {
+      files.failSyncs("the disk is broken");
+      writer.write(half);
+      assertThatThrownBy(() -> writer.write(half)).hasMessage("the disk is broken");
+
+      files.failSyncs(null);
+      assertThatThrownBy(writer::commit).isInstanceOf(IOException.class);
+    }
+    assertThat(files.list(DIRECTORY)).isEmpty();
+  }
+
+  @Test
   void keepsNewestTwoSnapshots() throws Exception {
     SimulatedFiles files = new SimulatedFiles();
     SnapshotStore store = open(files);
