@@ -15,19 +15,20 @@ final class QuickBatches {
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * After a slow batch, one goes to the workers for each such time that it took. A slow state
-   * machine thus delays the loop by this much for a batch on average, and a quick one whose thread
-   * was only preempted soon returns.
+   * A slow batch costs one credit for each such time that it took, and every other batch earns one.
+   * Batches go to the workers until a debt is paid. A slow state machine thus delays the loop by
+   * this much for a batch on average, and a quick one whose thread was only preempted stays.
    */
-  private static final long NANOS_PER_WORKER_BATCH = TimeUnit.MICROSECONDS.toNanos(50);
+  private static final long NANOS_PER_CREDIT = TimeUnit.MICROSECONDS.toNanos(50);
 
-  private static final int MAX_WORKER_BATCHES = 1_000;
+  private static final int MAX_CREDIT = 200;
+  private static final int MAX_DEBT = 1_000;
 
-  private int batchesForWorkers;
+  private int credit;
 
   boolean allow(StateMachineRef to, List<CommittedEntry> commands) {
-    if (batchesForWorkers > 0) {
-      batchesForWorkers--;
+    if (credit < 0) {
+      credit++;
       return false;
     }
     return !commands.isEmpty()
@@ -39,7 +40,9 @@ final class QuickBatches {
   /** A batch took this long on the event loop. */
   void took(long nanos) {
     if (nanos > SLOW_NANOS) {
-      batchesForWorkers = (int) Math.min(MAX_WORKER_BATCHES, nanos / NANOS_PER_WORKER_BATCH);
+      credit = (int) Math.max(-MAX_DEBT, credit - nanos / NANOS_PER_CREDIT);
+    } else if (credit < MAX_CREDIT) {
+      credit++;
     }
   }
 }

@@ -137,6 +137,20 @@ class ApplierTest {
     assertThat(text()).hasSize(log.size());
   }
 
+  /** The thread may only have been preempted. */
+  @ParameterizedTest
+  @CsvSource({"40, 2, false", "39, 2, true", "1000, 10, false", "1000, 11, true"})
+  void quickBatchesMakeUpForSlowOne(int quickOnes, int millis, boolean toWorkers) {
+    quick = true;
+    for (int i = 0; i < quickOnes + 2; i++) {
+      assertThat(poolTasks).isEmpty();
+      nanosBetweenLooks = i == quickOnes ? TimeUnit.MILLISECONDS.toNanos(millis) : 1;
+      log.add("x");
+      applier.committed(log.size());
+    }
+    assertThat(poolTasks).hasSize(toWorkers ? 1 : 0);
+  }
+
   @Test
   void restoresStateMachineAfterExceptionInQuickBatch() {
     quick = true;
