@@ -54,8 +54,8 @@ public interface StateMachine extends AutoCloseable {
    * Whether {@link #apply} takes only some microseconds for this batch and never blocks, not even
    * on a lock that a reader may hold for long. The group's event loop then applies the batch
    * itself, which saves waking another thread and coming back. Everything else on that loop waits
-   * meanwhile, so a batch that takes a millisecond returns the group to worker threads for a while.
-   * Called on the event loop; must be very cheap.
+   * meanwhile, so batches that take a millisecond or more can return the group to worker threads
+   * for a while. Called on the event loop; must be very cheap.
    *
    * @param batch as for {@link #apply}
    */

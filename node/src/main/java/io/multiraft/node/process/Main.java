@@ -218,7 +218,8 @@ public final class Main implements Callable<Integer> {
       defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES}",
       description =
           "Entries after which a group takes a snapshot; default 20000. Without this option and"
-              + " the next, a large group waits until its log has also grown by a quarter of its last snapshot."
+              + " --snapshot-distance-bytes, a large group waits until its log has also grown by a"
+              + " quarter of its last snapshot's size."
               + " [MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES]")
   private Integer snapshotDistanceEntries;
 

@@ -83,6 +83,9 @@ public final class TrainCommand implements Callable<Integer> {
       screen.println("Three nodes run under load for " + seconds + " s.");
       screen.println(train(directory) + " requests were answered. Java writes its cache.");
       return CommandLine.ExitCode.OK;
+    } catch (RuntimeException e) {
+      System.err.print(nodesLog.toString(UTF_8));
+      throw e;
     } catch (IOException e) {
       System.err.print(nodesLog.toString(UTF_8));
       System.err.println("multiraft-node train: " + e.getMessage());

@@ -15,9 +15,9 @@ final class QuickBatches {
   private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   /**
-   * A slow batch costs one credit for each such time that it took, and every other batch earns one.
-   * Batches go to the workers until a debt is paid. A slow state machine thus delays the loop by
-   * this much for a batch on average, and a quick one whose thread was only preempted stays.
+   * A slow batch costs its duration in credits; any other earns one credit. Batches go to the
+   * workers while the credit is negative. A slow state machine thus delays the loop by this much
+   * for a batch on average, and a quick one whose thread was only preempted stays.
    */
   private static final long NANOS_PER_CREDIT = TimeUnit.MICROSECONDS.toNanos(50);
 

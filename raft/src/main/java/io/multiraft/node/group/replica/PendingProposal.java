@@ -1,15 +1,20 @@
 package io.multiraft.node.group.replica;
 
 import io.multiraft.node.RaftException;
+import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.raft.LogEntry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A command that waits to be proposed, forwarded or applied. One queue or request holds it at a
  * time, and ends it once.
  */
 final class PendingProposal {
+  private static final Logger LOG = LoggerFactory.getLogger(PendingProposal.class);
+
   /**
    * Accounted per pending command in addition to its payload, so that empty commands are limited as
    * well; a frame adds less.
@@ -117,6 +122,10 @@ final class PendingProposal {
 
   private void end(byte[] result, RaftException failure) {
     queuedBytes.addAndGet(-bytes(entry)); // first: the caller may send its next command at once
-    outcome.ended(index, result, failure);
+    try {
+      outcome.ended(index, result, failure);
+    } catch (Throwable t) { // the group's other commands must end all the same
+      LOG.warn("Failed to answer a command", FatalErrors.rethrowIfFatal(t));
+    }
   }
 }

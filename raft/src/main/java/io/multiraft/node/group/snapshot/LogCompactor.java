@@ -46,9 +46,12 @@ final class LogCompactor {
    *
    * @param entries number of entries that were added to it
    * @param bytes size of their commands
+   * @param snapshotBytes as for {@link SnapshotDistance}
    */
-  void compact(SnapshotMeta newest, long entries, long bytes) {
-    log.compact(Math.max(keepFrom(newest, entries, bytes), firstRequired(newest.index())), newest);
+  void compact(SnapshotMeta newest, long entries, long bytes, long snapshotBytes) {
+    double meanBytes = entries == 0 ? 0 : (double) bytes / entries;
+    long from = keepFrom(newest, meanBytes, snapshotBytes);
+    log.compact(Math.max(from, firstRequired(newest.index())), newest);
   }
 
   /** Compacts what is required, as far as the durable state goes already. */
@@ -66,13 +69,17 @@ final class LogCompactor {
   }
 
   /** First index to keep in the log. Sizes of entries are estimated by their average. */
-  private long keepFrom(SnapshotMeta newest, long entries, long bytes) {
-    double meanBytes = entries == 0 ? 0 : (double) bytes / entries;
+  private long keepFrom(SnapshotMeta newest, double meanBytes, long snapshotBytes) {
     long tail = fit((double) config.tailEntries(), (double) config.tailBytes(), meanBytes);
-    double distances =
+    int distances =
         log instanceof CustomLogStorage ? MAX_KEPT_DISTANCES_IN_MEMORY : MAX_KEPT_DISTANCES;
     long most =
-        fit(distances * config.distanceEntries(), distances * config.distanceBytes(), meanBytes);
+        Math.max(
+            fit(
+                (double) distances * config.distanceEntries(),
+                (double) distances * config.distanceBytes(),
+                meanBytes),
+            distances * SnapshotDistance.minEntries(config, meanBytes, snapshotBytes));
     long keptIndex = Math.max(log.firstIndex(), newest.index() + 1 - tail);
     long oldestIndex = Math.max(log.firstIndex(), newest.index() + 1 - most);
     return laggingFollowers.firstNeededIndex(keptIndex, oldestIndex);

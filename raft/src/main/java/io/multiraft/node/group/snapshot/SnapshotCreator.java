@@ -9,6 +9,7 @@ import io.multiraft.node.group.apply.SnapshotCallback;
 import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.loop.WorkerPools;
+import io.multiraft.node.group.storage.CustomLogStorage;
 import io.multiraft.node.log.snapshot.SnapshotWriter;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.BufferedOutputStream;
@@ -56,7 +57,7 @@ public final class SnapshotCreator implements SnapshotCallback {
   private long bytesSince;
   private long notBeforeIndex;
 
-  /** Size of the last snapshot taken here; 0 for a state on disk, which is only synced. */
+  /** Size of the last snapshot taken here, as far as it delays the next one. */
   private long lastSnapshotBytes;
 
   private boolean inProgress;
@@ -226,7 +227,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       long bytes = bytesSince;
       bytesSince = 0;
       saved.synced(meta(point));
-      compactor.compact(meta(point), entries, bytes);
+      compactor.compact(meta(point), entries, bytes, 0);
       deleteUselessSnapshots();
       group.refreshStatus();
     }
@@ -328,12 +329,15 @@ public final class SnapshotCreator implements SnapshotCallback {
   }
 
   private void written(SnapshotMeta meta, long bytes, long fileBytes) {
-    lastSnapshotBytes = applier.isOnDisk() ? 0 : fileBytes;
+    // a state on disk is synced at a cost that does not depend on its size; a custom log is in
+    // memory
+    boolean distanceMayGrow = !applier.isOnDisk() && !(group.log() instanceof CustomLogStorage);
+    lastSnapshotBytes = distanceMayGrow ? fileBytes : 0;
     if (!stopped && isNewer(meta.index())) {
       replacing = false;
       long entries = meta.index() - saved.index();
       saved.add(meta);
-      compactor.compact(meta, entries, bytes);
+      compactor.compact(meta, entries, bytes, lastSnapshotBytes);
       LOG.info(
           "Saved snapshot of {} at index {}; log starts at {}",
           group,

@@ -27,7 +27,16 @@ final class SnapshotDistance {
     if (entries < config.distanceEntries() && bytes < config.distanceBytes()) {
       return false;
     }
-    long logBytes = bytes + entries * ENTRY_OVERHEAD_BYTES;
-    return !config.distanceGrows() || logBytes >= snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE;
+    return bytes + entries * ENTRY_OVERHEAD_BYTES >= minLogBytes(config, snapshotBytes);
+  }
+
+  /** How many entries with commands of this size a snapshot of this size delays the next by. */
+  static long minEntries(SnapshotConfig config, double commandBytes, long snapshotBytes) {
+    return (long)
+        ((double) minLogBytes(config, snapshotBytes) / (commandBytes + ENTRY_OVERHEAD_BYTES));
+  }
+
+  private static long minLogBytes(SnapshotConfig config, long snapshotBytes) {
+    return config.distanceGrows() ? snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE : 0;
   }
 }

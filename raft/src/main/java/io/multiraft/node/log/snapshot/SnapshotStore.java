@@ -28,7 +28,7 @@ public final class SnapshotStore {
   private static final int KEPT_SNAPSHOTS = 2;
   private static final long SPACE_CHECK_BYTES = 1 << 20;
 
-  /** The log's syncs wait behind those of snapshots, so these must be small. */
+  /** A sync of the log may have to wait until the disk has written this much of a snapshot. */
   static final int MAX_UNSYNCED_BYTES = 4 << 20;
 
   private final FileLayer files;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +71,23 @@ class ProposalQueueTest {
     queue.applied(5, 2, RESULT);
 
     assertThat(queued).isCompletedWithValue(0L);
+  }
+
+  /** The event loop of a client's connection may have ended. */
+  @Test
+  void endsOtherProposalsIfOneCannotBeAnswered() {
+    PendingProposal.Outcome gone =
+        (index, result, failure) -> {
+          throw new RejectedExecutionException("asked to throw");
+        };
+    PendingProposal other = proposal(100);
+    queue.enqueue(
+        new PendingProposal(other.entry(), 100, false, WriteTrace.NONE, queuedBytes, gone));
+    queue.enqueue(other);
+
+    queue.stop("test");
+
+    assertThat(results.get(other)).isCompletedExceptionally();
   }
 
   @Test

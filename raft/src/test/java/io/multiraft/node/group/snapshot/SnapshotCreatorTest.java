@@ -20,6 +20,7 @@ import io.multiraft.node.log.snapshot.SnapshotStore;
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.PeerStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -47,6 +48,9 @@ class SnapshotCreatorTest {
   private final AsyncSemaphore permits = new AsyncSemaphore(1);
   private boolean throwsOnce;
   private long nowNanos;
+  private long keptFromIndex;
+  private final LaggingFollowers laggingFollowers =
+      new LaggingFollowers(() -> List.of(new PeerStatus(2, 0, 1, 0)), 1);
 
   private final MemberLog log = log();
   private final DurableSnapshots saved;
@@ -72,7 +76,7 @@ class SnapshotCreatorTest {
             new Member(),
             applier,
             saved,
-            new LaggingFollowers(List::of, 1),
+            laggingFollowers,
             new SnapshotResources(CONFIG, store, null, permits, null, null, pools),
             loopTasks::add,
             () -> {});
@@ -111,6 +115,9 @@ class SnapshotCreatorTest {
             MemberLog.class.getClassLoader(),
             new Class<?>[] {MemberLog.class},
             (proxy, method, arguments) -> {
+              if (method.getName().equals("compact")) {
+                keptFromIndex = (long) arguments[0];
+              }
               if (method.getDeclaringClass() == MemberLog.class) {
                 return null;
               }
@@ -191,6 +198,21 @@ class SnapshotCreatorTest {
     commit(100);
     settle();
     assertThat(saved.index()).as("after a small one").isEqualTo(1_200);
+  }
+
+  /** One grown distance is more than eight of those in the configuration. */
+  @Test
+  void keepsLogForFollowerThatReceivesLargeSnapshot() {
+    writing = out -> out.write(new byte[1_024_000]);
+    commit(100);
+    settle();
+    laggingFollowers.track(2, 100);
+
+    commit(1_000);
+    settle();
+
+    assertThat(saved.index()).isEqualTo(1_100);
+    assertThat(keptFromIndex).isEqualTo(101);
   }
 
   @Test
