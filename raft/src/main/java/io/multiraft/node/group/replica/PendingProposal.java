@@ -24,6 +24,8 @@ final class PendingProposal {
   /** Learns how a command ended. Any thread. */
   interface Outcome {
     /**
+     * The command has ended.
+     *
      * @param index of the command in this member's log; 0 if this member did not append it
      * @param result of the state machine; null if the command failed
      * @param failure null if it succeeded
