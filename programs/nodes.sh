@@ -70,3 +70,4 @@ kill_leader() { # GROUP: its node ends at once, as when a machine fails
   killed=$(leader "$1") && stop KILL "node-$killed"
 }
 restart_killed() { start_node "$killed" && until_true 120 ready "$killed"; }
+is_node_missing() { [[ -n ${killed:-} && ! -f node-$killed.pid ]]; }

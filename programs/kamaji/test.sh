@@ -24,7 +24,8 @@ start_apiserver() { # with the options that Kamaji gives it
     --service-cluster-ip-range=10.96.0.0/16 --service-account-issuer=https://kubernetes.default.svc \
     --service-account-key-file=kamaji/default_one.key --service-account-signing-key-file=kamaji/default_one.key \
     --authorization-mode=AlwaysAllow --token-auth-file=kamaji/tokens
-  until_true 120 kube get namespace default
+  # It answers before its start hooks are done, and exits if a write of theirs fails, as one does when the leader is killed.
+  until_true 120 kube get --raw /readyz && until_true 120 kube get namespace default
 }
 kube() { kubectl --kubeconfig=/dev/null --server="https://$api" --insecure-skip-tls-verify --token=secret "$@"; }
 create_map() { kube get configmap "$1" || kube create configmap "$1" --from-literal=a=1; } # a request that timed out may have created it
