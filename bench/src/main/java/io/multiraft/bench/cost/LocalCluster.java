@@ -69,7 +69,7 @@ final class LocalCluster implements AutoCloseable {
   long run(Request request, int outstanding, long count) throws InterruptedException {
     Requests all = new Requests(request, outstanding, count);
     for (int slot = 0; slot < outstanding; slot++) {
-      all.next(slot);
+      new Slot(all, slot).next();
     }
     all.running.await();
     return all.failures.get();
@@ -84,7 +84,7 @@ final class LocalCluster implements AutoCloseable {
     return syncs;
   }
 
-  private final class Requests {
+  private static final class Requests {
     final Request request;
     final CountDownLatch running;
     final AtomicLong left;
@@ -95,25 +95,37 @@ final class LocalCluster implements AutoCloseable {
       running = new CountDownLatch(outstanding);
       left = new AtomicLong(count);
     }
+  }
 
-    void next(int slot) {
-      if (left.decrementAndGet() < 0) {
-        running.countDown();
-        return;
-      }
-      byte[] key = ("slot-" + slot).getBytes(US_ASCII);
-      if (request == Request.PUT) {
-        client.put(slot % groups, key, new byte[VALUE_BYTES], failure -> done(slot, failure));
+  /** Has one request under way at a time, and allocates nothing for it. */
+  private final class Slot implements Client.Outcome {
+    private final Requests all;
+    private final int group;
+    private final byte[] key;
+    private final byte[] value = new byte[VALUE_BYTES];
+
+    Slot(Requests all, int number) {
+      this.all = all;
+      group = number % groups;
+      key = ("slot-" + number).getBytes(US_ASCII);
+    }
+
+    void next() {
+      if (all.left.decrementAndGet() < 0) {
+        all.running.countDown();
+      } else if (all.request == Request.PUT) {
+        client.put(group, key, value, this);
       } else {
-        client.get(slot % groups, key).whenComplete((found, failure) -> done(slot, failure));
+        client.get(group, key).whenComplete((found, failure) -> done(failure));
       }
     }
 
-    private void done(int slot, Throwable failure) {
+    @Override
+    public void done(Throwable failure) {
       if (failure != null) {
-        failures.incrementAndGet();
+        all.failures.incrementAndGet();
       }
-      next(slot);
+      next();
     }
   }
 

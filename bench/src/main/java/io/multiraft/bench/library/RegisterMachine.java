@@ -8,25 +8,23 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The map that every system of the bench replicates. */
 final class RegisterMachine implements StateMachine {
   private static final int FORMAT = 1;
   private static final byte[] DONE = {};
+  private static final List<byte[]> ONE_DONE = List.of(DONE);
 
   private final Registers registers = new Registers();
 
   @Override
   public synchronized List<byte[]> apply(List<CommittedEntry> batch) { // reads come on others
-    List<byte[]> results = new ArrayList<>(batch.size());
-    for (CommittedEntry entry : batch) {
-      registers.apply(ByteBuffer.wrap(entry.payload()));
-      results.add(DONE);
+    for (int i = 0; i < batch.size(); i++) {
+      registers.apply(batch.get(i).payload());
     }
-    return results;
+    return batch.size() == 1 ? ONE_DONE : Collections.nCopies(batch.size(), DONE);
   }
 
   @Override

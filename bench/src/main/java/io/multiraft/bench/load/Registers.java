@@ -4,56 +4,100 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * The state machine of the systems that bring none: keys with their last value and how often they
- * were written. Not thread-safe: it is used where its system applies entries.
+ * were written. It keeps the commands as they come, and allocates nothing to overwrite a key, so
+ * that the cost of a write is that of the system. Not thread-safe: it is used where its system
+ * applies entries.
  */
 public final class Registers {
-  private static final Client.Stored NOTHING = new Client.Stored(0, new byte[0]);
+  /** The last command for a key. Those with the same key are equal. */
+  private static final class Register implements Comparable<Register> {
+    private byte[] command;
+    private long version;
 
-  private final Map<String, Client.Stored> stored = new HashMap<>();
+    Register(byte[] command, long version) {
+      this.command = command;
+      this.version = version;
+    }
+
+    int valueOffset() {
+      return 1 + (command[0] & 0xff);
+    }
+
+    @Override
+    public int compareTo(Register other) {
+      return Arrays.compare(command, 1, valueOffset(), other.command, 1, other.valueOffset());
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Register register && compareTo(register) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+      int hash = 0;
+      for (int i = 1; i < valueOffset(); i++) {
+        hash = 31 * hash + command[i];
+      }
+      return hash;
+    }
+  }
+
+  private final Map<Register, Register> stored = new HashMap<>();
+  private final Register wanted = new Register(null, 0);
 
   /** A command: the key's length in one byte, the key, the value. */
   public static byte[] command(byte[] key, byte[] value) {
-    return ByteBuffer.allocate(1 + key.length + value.length)
-        .put((byte) key.length)
-        .put(key)
-        .put(value)
-        .array();
+    byte[] command = new byte[1 + key.length + value.length];
+    command[0] = (byte) key.length;
+    System.arraycopy(key, 0, command, 1, key.length);
+    System.arraycopy(value, 0, command, 1 + key.length, value.length);
+    return command;
   }
 
-  /** Applies a {@link #command}. */
-  public void apply(ByteBuffer command) {
-    byte[] key = new byte[command.get() & 0xff];
-    command.get(key);
-    byte[] value = new byte[command.remaining()];
-    command.get(value);
-    stored.merge(
-        new String(key, StandardCharsets.US_ASCII),
-        new Client.Stored(1, value),
-        (old, fresh) -> new Client.Stored(old.version() + 1, fresh.value()));
+  /** Applies a {@link #command}, which must not be changed afterwards. */
+  public void apply(byte[] command) {
+    Register register = find(command);
+    if (register == null) {
+      add(command, 1);
+    } else {
+      register.command = command;
+      register.version++;
+    }
   }
 
-  /** The same as it is now; values are shared and never changed. */
+  private Register find(byte[] command) {
+    wanted.command = command;
+    return stored.get(wanted);
+  }
+
+  private void add(byte[] command, long version) {
+    Register register = new Register(command, version);
+    stored.put(register, register);
+  }
+
+  /** The same as it is now; commands are shared and never changed. */
   public Registers copy() {
     Registers copy = new Registers();
-    copy.stored.putAll(stored);
+    stored.keySet().forEach(register -> copy.add(register.command, register.version));
     return copy;
   }
 
   /** Writes everything, equal states as equal bytes. */
   public void writeTo(DataOutput out) throws IOException {
-    out.writeInt(stored.size());
-    for (Map.Entry<String, Client.Stored> entry : new TreeMap<>(stored).entrySet()) {
-      out.writeUTF(entry.getKey());
-      out.writeLong(entry.getValue().version());
-      out.writeInt(entry.getValue().value().length);
-      out.write(entry.getValue().value());
+    List<Register> sorted = stored.keySet().stream().sorted().toList();
+    out.writeInt(sorted.size());
+    for (Register register : sorted) {
+      out.writeLong(register.version);
+      out.writeInt(register.command.length);
+      out.write(register.command);
     }
   }
 
@@ -61,20 +105,23 @@ public final class Registers {
   public void readFrom(DataInput in) throws IOException {
     stored.clear();
     for (int left = in.readInt(); left > 0; left--) {
-      String key = in.readUTF();
       long version = in.readLong();
-      byte[] value = new byte[in.readInt()];
-      in.readFully(value);
-      stored.put(key, new Client.Stored(version, value));
+      byte[] command = new byte[in.readInt()];
+      in.readFully(command);
+      add(command, version);
     }
   }
 
   /** What is under a key: its version in eight bytes, then the value. */
   public byte[] read(byte[] key) {
-    Client.Stored found = stored.getOrDefault(new String(key, StandardCharsets.US_ASCII), NOTHING);
-    return ByteBuffer.allocate(Long.BYTES + found.value().length)
-        .putLong(found.version())
-        .put(found.value())
+    Register found = find(command(key, new byte[0]));
+    if (found == null) {
+      return new byte[Long.BYTES];
+    }
+    int valueBytes = found.command.length - found.valueOffset();
+    return ByteBuffer.allocate(Long.BYTES + valueBytes)
+        .putLong(found.version)
+        .put(found.command, found.valueOffset(), valueBytes)
         .array();
   }
 

@@ -85,7 +85,7 @@ public final class RatisServer {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
       var entry = transaction.getLogEntry();
       synchronized (registers) { // reads come on other threads
-        registers.apply(entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
+        registers.apply(entry.getStateMachineLogEntry().getLogData().toByteArray());
       }
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
       return CompletableFuture.completedFuture(Message.EMPTY);

@@ -82,7 +82,9 @@ public final class JraftServer {
     public void onApply(Iterator entries) {
       while (entries.hasNext()) {
         synchronized (registers) { // reads come on other threads
-          registers.apply(entries.getData().duplicate());
+          byte[] command = new byte[entries.getData().remaining()];
+          entries.getData().duplicate().get(command);
+          registers.apply(command);
         }
         Closure done = entries.done();
         if (done != null) {
