@@ -31,12 +31,18 @@ func serve(args []string) error {
 	if err != nil || groups < 1 {
 		return fmt.Errorf("%q is not a number of groups", args[0])
 	}
+	// Attempts to connect would take processor time from servers that start, so they wait for the
+	// first command.
+	input := bufio.NewReader(os.Stdin)
+	if _, err := input.Peek(1); err != nil {
+		return nil // there is none
+	}
 	client, err := connect(args[1:], groups)
 	if err != nil {
 		return err
 	}
 	load := &workload{store: client, groups: groups}
-	lines := bufio.NewScanner(os.Stdin)
+	lines := bufio.NewScanner(input)
 	for lines.Scan() && lines.Text() != "quit" {
 		if answer, err := execute(client, load, lines.Text()); err != nil {
 			fmt.Println("error", strings.ReplaceAll(err.Error(), "\n", "; "))

@@ -120,7 +120,7 @@ public final class BenchCommand implements Callable<Integer> {
             only.isEmpty() || only.contains(COLD_START),
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
-            millis != null ? millis : quick ? 1_000 : 1_500,
+            millis != null ? millis : quick ? 1_000 : 1_200,
             warmUpMillis != null ? warmUpMillis : quick ? 10_000 : 25_000,
             serverJavaOptions);
     if (plan.sections().isEmpty() && plan.coldStarts().isEmpty()) {

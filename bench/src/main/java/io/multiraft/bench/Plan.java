@@ -31,9 +31,9 @@ record Plan(
       return sheets(system).stream().map(Sheet::request).distinct().toList();
     }
 
-    /** The most requests under way at a time. */
-    int outstanding() {
-      return sheets.stream().mapToInt(Sheet::outstanding).max().orElseThrow();
+    /** The most requests that this system has under way at a time. */
+    int outstanding(SystemKind system) {
+      return sheets(system).stream().mapToInt(Sheet::outstanding).max().orElseThrow();
     }
   }
 

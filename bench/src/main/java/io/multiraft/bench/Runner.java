@@ -136,7 +136,8 @@ final class Runner {
       if (singleMillis > 0) {
         cluster.load(request, 1, singleMillis);
       }
-      RoundResult warm = cluster.load(request, section.outstanding(), millis - singleMillis);
+      RoundResult warm =
+          cluster.load(request, section.outstanding(cluster.kind()), millis - singleMillis);
       say(
           "%s: warmed up with %d %ss, %.0f a second",
           cluster.kind().title(),
@@ -151,7 +152,7 @@ final class Runner {
       throws IOException, InterruptedException {
     if (!alone) {
       cluster.resume();
-      cluster.load(Request.PUT, section.outstanding(), SETTLE_MILLIS);
+      cluster.load(Request.PUT, section.outstanding(cluster.kind()), SETTLE_MILLIS);
       cluster.compact();
     }
     for (Sheet sheet : section.sheets(cluster.kind())) {

@@ -16,10 +16,12 @@ final class Servers implements AutoCloseable {
   static final int COUNT = 3;
   private static final int STOP_SECONDS = 10;
 
+  private final SystemKind kind;
   private final Path directory;
   private final List<Process> processes = new ArrayList<>();
 
-  private Servers(Path directory) {
+  private Servers(SystemKind kind, Path directory) {
+    this.kind = kind;
     this.directory = directory;
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> processes.forEach(Process::destroyForcibly)));
@@ -34,7 +36,7 @@ final class Servers implements AutoCloseable {
       int groups,
       String javaOptions)
       throws IOException {
-    Servers servers = new Servers(directory);
+    Servers servers = new Servers(kind, directory);
     for (int id = 1; id <= COUNT; id++) {
       Path data = directory.resolve("data-" + id);
       deleteAll(data); // of a run that was cut off
@@ -102,7 +104,8 @@ final class Servers implements AutoCloseable {
   /** Ends the processes; their data goes, their logs stay. */
   @Override
   public void close() throws IOException {
-    processes.forEach(Process::destroy);
+    // etcd would wait for seconds to hand over its leadership; Java may have a profile to write
+    processes.forEach(kind == SystemKind.ETCD ? Process::destroyForcibly : Process::destroy);
     try {
       signal("CONT"); // a paused process would not handle the signal
       for (Process process : processes) {
