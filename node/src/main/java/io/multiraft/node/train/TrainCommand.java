@@ -8,7 +8,6 @@ import io.multiraft.node.dev.DevCommand.RunningNode;
 import io.multiraft.node.group.AddResult;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.raft.ServerConfig;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -74,25 +73,37 @@ public final class TrainCommand implements Callable<Integer> {
           "multiraft-node train needs Java %d or newer; this is Java %d.%n", MIN_JAVA, java);
       return CommandLine.ExitCode.SOFTWARE;
     }
-    PrintStream screen = System.out;
     Path directory = null;
-    ByteArrayOutputStream nodesLog = new ByteArrayOutputStream();
     try {
-      System.setOut(new PrintStream(nodesLog, true, UTF_8)); // logging is trained, too
       directory = Files.createTempDirectory("multiraft-train");
-      screen.println("Three nodes run under load for " + seconds + " s.");
-      screen.println(train(directory) + " requests were answered. Java writes its cache.");
+      System.out.println("Three nodes run under load for " + seconds + " s.");
+      System.out.println(
+          trainQuietly(directory) + " requests were answered. Java writes its cache.");
       return CommandLine.ExitCode.OK;
-    } catch (RuntimeException e) {
-      System.err.print(nodesLog.toString(UTF_8));
-      throw e;
     } catch (IOException e) {
-      System.err.print(nodesLog.toString(UTF_8));
       System.err.println("multiraft-node train: " + e.getMessage());
       return CommandLine.ExitCode.SOFTWARE;
     } finally {
-      System.setOut(screen);
       delete(directory);
+    }
+  }
+
+  /**
+   * The nodes log to a file, since logging is trained, too. It is shown if training fails.
+   *
+   * @return how many requests were answered
+   */
+  long trainQuietly(Path directory) throws IOException, InterruptedException {
+    PrintStream screen = System.out;
+    Path log = directory.resolve("nodes.log");
+    try (PrintStream file = new PrintStream(Files.newOutputStream(log), true, UTF_8)) {
+      System.setOut(file);
+      return train(directory);
+    } catch (IOException | RuntimeException e) {
+      Files.copy(log, System.err);
+      throw e;
+    } finally {
+      System.setOut(screen);
     }
   }
 
