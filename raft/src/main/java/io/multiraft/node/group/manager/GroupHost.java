@@ -133,10 +133,12 @@ public final class GroupHost implements AutoCloseable {
     snapshotPeers = new PeerConnections(transport, peering, random);
     forwarding = new NuRaftForwarding(() -> new PeerConnections(transport, peering, random));
     Duration heartbeat = Duration.ofMillis(config.heartbeatMillis());
+    // not Duration.multipliedBy, which loads BigDecimal and delays the start
+    Duration quiescenceAfter = Duration.ofNanos(QUIESCE_AFTER_HEARTBEATS * heartbeatNanos);
     RaftConfig asked =
         RaftConfig.of(Duration.ofMillis(config.electionTimeoutMillis()), heartbeat)
             .withElectionTimeoutUpTo(Duration.ofMillis(config.longestElectionTimeoutMillis()))
-            .withQuiescenceAfter(Duration.ofNanos(QUIESCE_AFTER_HEARTBEATS * heartbeatNanos));
+            .withQuiescenceAfter(quiescenceAfter);
     RaftConfig raftConfig =
         config.leaseReads() ? asked.withLeaseReads(MAX_CLOCK_DRIFT_PERCENT) : asked;
     NodeHealth health = new NodeHealth(loops, log, clock, raftConfig.electionTimeoutNanos());

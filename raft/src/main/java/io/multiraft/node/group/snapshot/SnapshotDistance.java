@@ -30,7 +30,12 @@ final class SnapshotDistance {
     return bytes + entries * ENTRY_OVERHEAD_BYTES >= minLogBytes(config, snapshotBytes);
   }
 
-  /** How many entries with commands of this size a snapshot of this size delays the next by. */
+  /**
+   * Returns the least number of entries between a snapshot and the next.
+   *
+   * @param commandBytes average size of a command
+   * @param snapshotBytes size of the first of the two
+   */
   static long minEntries(SnapshotConfig config, double commandBytes, long snapshotBytes) {
     return (long)
         ((double) minLogBytes(config, snapshotBytes) / (commandBytes + ENTRY_OVERHEAD_BYTES));
