@@ -103,7 +103,7 @@ final class FrameParser {
       throw broken(Reason.RESULT_CODE, remaining() + " bytes remain for the result code");
     }
     byte[] context = bytes(remaining() - (hasCode ? Integer.BYTES : 0));
-    ResultCode code = hasCode ? new ResultCode(in.readIntLE()) : null;
+    ResultCode code = hasCode ? resultCode() : null;
     return new ResponseFrame(
         type,
         sourceId,
@@ -118,6 +118,11 @@ final class FrameParser {
         hint,
         context,
         code);
+  }
+
+  private ResultCode resultCode() {
+    int value = in.readIntLE();
+    return value == ResultCode.OK.value() ? ResultCode.OK : new ResultCode(value);
   }
 
   /** Adds the frames of a {@link FrameBatch}, each as if it had been sent alone. */

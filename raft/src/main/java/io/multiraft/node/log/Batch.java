@@ -15,11 +15,11 @@ import java.util.function.IntFunction;
  */
 public final class Batch {
   private final Executor executor;
-  private final List<StagedWrite> staged = new ArrayList<>();
-  private final List<Runnable> callbacks = new ArrayList<>(1);
+  private final List<StagedWrite> staged;
+  private final List<Runnable> callbacks;
 
   /** How many of the staged writes come before each callback. */
-  private int[] callbackPositions = new int[8];
+  private int[] callbackPositions;
 
   private int[] bodyOffsets = {};
   private byte[] buffer;
@@ -28,7 +28,19 @@ public final class Batch {
    * @param executor completes the batch: the event loop that owns its groups
    */
   public Batch(Executor executor) {
+    this(executor, 1, 1);
+  }
+
+  private Batch(Executor executor, int expectedWrites, int expectedCallbacks) {
     this.executor = executor;
+    staged = new ArrayList<>(expectedWrites);
+    callbacks = new ArrayList<>(expectedCallbacks);
+    callbackPositions = new int[Math.max(1, expectedCallbacks)];
+  }
+
+  /** Returns an empty batch for the same executor, with room for as much as this one has. */
+  public Batch next() {
+    return new Batch(executor, staged.size(), callbacks.size());
   }
 
   /** Moves everything that the group has staged into this batch. */

@@ -8,6 +8,7 @@ import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -30,10 +31,8 @@ public final class Applier {
 
   /** Receives results on the event loop. */
   public interface Outcome {
-    /**
-     * Entries up to {@code now} are applied; these are the commands among them and their results.
-     */
-    void applied(AppliedPosition now, List<CommittedEntry> commands, List<byte[]> results);
+    /** Entries up to the index are applied; these are the commands among them and their results. */
+    void applied(long index, List<CommittedEntry> commands, List<byte[]> results);
 
     /** The state machine was replaced by one restored at this position. */
     void restored(AppliedPosition now);
@@ -61,7 +60,7 @@ public final class Applier {
   /** Start of the batch being applied, 0 if none. */
   private volatile long applyingSinceNanos;
 
-  private AppliedPosition applied;
+  private final Progress applied = new Progress();
   private boolean isOnDisk;
   private long commitIndex;
   private SnapshotCallback snapshotCallback;
@@ -111,7 +110,7 @@ public final class Applier {
 
   /** A new state machine has applied nothing. */
   private void begin() {
-    applied = beginning;
+    applied.set(beginning);
     isOnDisk = current.disk().isPresent();
     recovery.begin(isOnDisk);
   }
@@ -142,7 +141,12 @@ public final class Applier {
 
   /** The position of the state machine. */
   public AppliedPosition applied() {
-    return applied;
+    return applied.position();
+  }
+
+  /** The index of the last applied entry. */
+  public long appliedIndex() {
+    return applied.index();
   }
 
   /** How long the current batch has been running, 0 if none. Any thread. */
@@ -157,11 +161,6 @@ public final class Applier {
     if (!recovery.mustOpen()) {
       current.reached(applied.index());
     }
-  }
-
-  private void advanceTo(AppliedPosition point) {
-    applied = point;
-    current.reached(point.index());
   }
 
   /** Applies entries up to this index. */
@@ -277,14 +276,15 @@ public final class Applier {
 
   private void continueAfter(AppliedPosition point) {
     recovery.reached(point);
-    advanceTo(point);
+    applied.set(point);
+    current.reached(point.index());
     hash.restart(point.index());
     outcome.restored(point);
   }
 
   private void takeSnapshot(SnapshotCallback taker) {
     StateMachineRef from = current.ref();
-    AppliedPosition point = applied;
+    AppliedPosition point = applied.position();
     boolean syncs = onlySync;
     attemptingIndex = point.index() + 1;
     if (isOnDisk()) {
@@ -311,49 +311,51 @@ public final class Applier {
   private void applySlice() {
     long first = applied.index() + 1;
     List<LogEntry> slice = batches.read(first, commitIndex);
-    AppliedPosition behind = applied.after(slice);
+    long last = applied.index() + slice.size();
     List<CommittedEntry> commands = BatchApplier.commands(first, slice);
-    if (commands.isEmpty() && !hash.isEnd(behind.index())) {
+    if (commands.isEmpty() && !hash.isEnd(last)) {
       busy = true;
-      loop.accept(() -> finished(null, null, nothing -> applied(behind, commands, List.of())));
+      loop.accept(() -> finished(null, null, nothing -> applied(slice, commands, List.of())));
       return;
     }
     StateMachineRef to = current.ref();
-    attemptingIndex = behind.index();
+    attemptingIndex = last;
     applyingSinceNanos = pools.nanoTime().getAsLong();
-    if (applyIfQuick(to, behind, commands)) {
+    if (applyIfQuick(to, slice, commands)) {
       return;
     }
     run(
         pools.apply(),
-        () -> batches.apply(to, behind.index(), commands),
+        () -> batches.applyAndHash(to, last, commands),
         done -> {
           batches.adjustSize(commands.size(), done.nanos());
-          applied(behind, commands, done.results());
+          applied(slice, commands, done.results());
           done.window().ifPresent(outcome::hashed);
         });
   }
 
   /** Applies a quick batch at once; returns false if a worker has to apply it. */
   private boolean applyIfQuick(
-      StateMachineRef to, AppliedPosition behind, List<CommittedEntry> commands) {
-    BatchApplier.Applied done;
+      StateMachineRef to, List<LogEntry> slice, List<CommittedEntry> commands) {
+    List<byte[]> results;
+    Optional<WindowHash> window;
     try {
       if (!quick.allow(to, commands)) {
         return false;
       }
-      done = batches.apply(to, behind.index(), commands);
+      results = BatchApplier.apply(to, commands);
+      window = hash.applied(applied.index() + slice.size(), commands, results, to.machine());
     } catch (Throwable t) {
       Throwable cause = FatalErrors.rethrowIfFatal(t);
       busy = true;
       loop.accept(() -> finished(null, cause, nothing -> {}));
       return true;
     }
+    quick.took(pools.nanoTime().getAsLong() - applyingSinceNanos);
     applyingSinceNanos = 0;
-    quick.took(done.nanos());
-    applied(behind, commands, done.results());
-    if (done.window().isPresent()) {
-      outcome.hashed(done.window().get());
+    applied(slice, commands, results);
+    if (window.isPresent()) {
+      outcome.hashed(window.get());
     }
     if (applied.index() < commitIndex) {
       loop.accept(this::next); // after other groups
@@ -361,13 +363,13 @@ public final class Applier {
     return true;
   }
 
-  private void applied(
-      AppliedPosition behind, List<CommittedEntry> commands, List<byte[]> results) {
-    advanceTo(behind);
-    if (behind.index() >= failedAtIndex) {
+  private void applied(List<LogEntry> slice, List<CommittedEntry> commands, List<byte[]> results) {
+    applied.advance(slice);
+    current.reached(applied.index());
+    if (applied.index() >= failedAtIndex) {
       consecutiveFailures = 0;
     }
-    outcome.applied(behind, commands, results);
+    outcome.applied(applied.index(), commands, results);
   }
 
   private <T> void run(Executor pool, Callable<T> task, Consumer<T> done) {

@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,12 +67,16 @@ public final class GroupEventLoop {
   private final Consumer<Throwable> onFatal;
   private final TimerQueue timers;
   private final ElectionLimiter electionLimiter;
-  private final Queue<LoopMember> queued = new ConcurrentLinkedQueue<>();
+  private final RunQueue queued = new RunQueue();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Set<LoopMember> groups = new LinkedHashSet<>();
   private final Queue<LoopMember> dirty = new ArrayDeque<>();
   private final Queue<LoopMember> waiting = new ArrayDeque<>();
   private final LongAdder longSlices = new LongAdder();
+
+  /** Gets what the groups persist in the current turn, or the next. */
+  private Batch batch;
+
   private boolean inTurn;
   private long turns;
 
@@ -104,6 +107,7 @@ public final class GroupEventLoop {
       Consumer<Throwable> onFatal) {
     this.loop = loop;
     this.log = log;
+    this.batch = new Batch(loop);
     this.onFatal = onFatal;
     this.clock = clock;
     this.lastTurnNanos = clock.getAsLong();
@@ -249,11 +253,12 @@ public final class GroupEventLoop {
     long startNanos = turnNanos;
     long endNanos = turnNanos + MAX_TURN_NANOS;
     try {
-      Batch batch = new Batch(loop);
-      serve(batch, endNanos);
-      collect(batch, endNanos);
+      serve(endNanos);
+      collect(endNanos);
       if (!batch.isEmpty() && !writesLost) { // else the log would have a gap
-        log.submit(batch);
+        Batch filled = batch;
+        batch = filled.next();
+        log.submit(filled);
       }
     } catch (Throwable t) {
       writesLost = true;
@@ -272,7 +277,7 @@ public final class GroupEventLoop {
    * submit to the log by itself, and what the group staged before is in the log only after the
    * turn.
    */
-  private void serve(Batch batch, long endNanos) {
+  private void serve(long endNanos) {
     int served = 0;
     do {
       LoopMember group = servedAgain != null ? servedAgain : queued.poll();
@@ -292,7 +297,7 @@ public final class GroupEventLoop {
         }
       }
       if (group.inbox().isDirty()) {
-        collect(group, batch);
+        collect(group);
       }
     } while (!isTurnOver(++served, endNanos));
   }
@@ -323,24 +328,24 @@ public final class GroupEventLoop {
   }
 
   /** Collects the groups that were marked outside of their own actions. */
-  private void collect(Batch batch, long endNanos) {
+  private void collect(long endNanos) {
     // The rest follows in the next turn, after what has arrived meanwhile.
     for (int collected = 0; !dirty.isEmpty() && !isTurnOver(collected, endNanos); ) {
       LoopMember group = dirty.remove();
       if (group.inbox().isDirty()) { // else it was collected after its actions
-        collect(group, batch);
+        collect(group);
         collected++;
       }
     }
   }
 
-  private void collect(LoopMember group, Batch batch) {
+  private void collect(LoopMember group) {
     group.inbox().clearDirty();
     long startNanos = turnNanos;
     try {
       long sequence = group.collect();
       if (sequence != LoopMember.ENDED) { // else its tombstone may be in the log already
-        persist(group, sequence, batch);
+        persist(group, sequence);
       }
     } catch (Throwable t) {
       group.crashed(FatalErrors.rethrowIfFatal(t));
@@ -348,7 +353,7 @@ public final class GroupEventLoop {
     isSliceOver(startNanos);
   }
 
-  private void persist(LoopMember group, long sequence, Batch batch) {
+  private void persist(LoopMember group, long sequence) {
     Runnable durable = sequence == 0 ? GroupEventLoop::ignore : new Persist(group, sequence);
     boolean withTurn = !group.log().hasStaged() || group.log().persistStaged(batch, durable);
     if (sequence > 0 && withTurn) {

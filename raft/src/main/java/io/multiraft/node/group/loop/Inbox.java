@@ -32,6 +32,9 @@ public final class Inbox {
   /** Actions that the loop has taken, in their order. */
   private Action first;
 
+  /** The group after this one in the loop's {@link RunQueue}. */
+  private LoopMember nextQueued;
+
   private boolean dirty;
   private boolean waiting;
   private boolean inSlice;
@@ -44,6 +47,13 @@ public final class Inbox {
       action.next = added;
     } while (!ADDED.compareAndSet(this, action.next, action));
     return queued == 0 && QUEUED.compareAndSet(this, 0, 1);
+  }
+
+  /** Links the group to another one in the loop's queue; returns the one that it was linked to. */
+  LoopMember setNextQueued(LoopMember next) {
+    LoopMember was = nextQueued;
+    nextQueued = next;
+    return was;
   }
 
   /** Takes all added actions, once there are none left from before. */

@@ -7,6 +7,7 @@ import io.multiraft.node.group.replica.ClientAccess;
 import io.multiraft.node.group.replica.Replica;
 import io.multiraft.node.log.RecoveredState;
 import io.multiraft.node.port.shared.ClientRules;
+import io.multiraft.node.port.shared.GroupTable;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -30,7 +31,7 @@ final class GroupRegistry {
   private final ConcurrentSkipListMap<Integer, Replica> running = new ConcurrentSkipListMap<>();
 
   /** The same, for finding one: several times for each request of a client. */
-  private final Map<Integer, Replica> runningById = new ConcurrentHashMap<>();
+  private final GroupTable<Replica> runningById = new GroupTable<>();
 
   /** Groups on disk that have no state machine yet and do not run. */
   private final ConcurrentSkipListMap<Integer, RecoveredState.Group> waiting =
@@ -57,7 +58,7 @@ final class GroupRegistry {
   }
 
   /** Adds a running replica, or replaces the one of the same group. */
-  void addRunning(Replica group) {
+  synchronized void addRunning(Replica group) {
     running.put(group.groupId(), group);
     runningById.put(group.groupId(), group);
     byName.merge(
@@ -71,10 +72,10 @@ final class GroupRegistry {
   }
 
   /** Removes a replica; returns whether it was registered. */
-  boolean removeRunning(Replica group) {
+  synchronized boolean removeRunning(Replica group) {
     boolean here = running.remove(group.groupId(), group);
-    runningById.remove(group.groupId(), group);
     if (here) {
+      runningById.remove(group.groupId());
       byName.computeIfPresent(
           nameKey(group.spec()),
           (name, ids) -> {

@@ -161,8 +161,8 @@ final class AppliedState implements Applier.Outcome {
   }
 
   @Override
-  public void applied(AppliedPosition now, List<CommittedEntry> commands, List<byte[]> results) {
-    appliedIndex = now.index();
+  public void applied(long index, List<CommittedEntry> commands, List<byte[]> results) {
+    appliedIndex = index;
     core.applied(appliedIndex);
     usage.applied(commands);
     listener.applied(appliedIndex, commands, results);

@@ -117,7 +117,7 @@ final class Proposer implements ForwardedProposal.Listener {
     return queuedBytes.get() < context.limits().maxQueuedBytes() && !context.log().overloaded();
   }
 
-  /** Proposes an admitted command at the end of this turn. */
+  /** Proposes a command for which there is room, at the end of this turn. */
   private void enqueue(PendingProposal proposal) {
     queue.enqueue(proposal);
     executor.gathered();
@@ -166,11 +166,7 @@ final class Proposer implements ForwardedProposal.Listener {
     if (gathered.isEmpty()) {
       return;
     }
-    List<LogEntry> entries = new ArrayList<>(gathered.size());
-    for (int i = 0; i < gathered.size(); i++) {
-      entries.add(link.flags().applyTo(gathered.get(i).entry()));
-    }
-    Proposal outcome = core.propose(entries, now);
+    Proposal outcome = core.propose(entries(gathered), now);
     if (outcome instanceof Proposal.Appended appended) {
       queue.appended(gathered, appended.firstIndex(), appended.term());
     } else if (outcome instanceof Proposal.Overloaded) {
@@ -187,6 +183,17 @@ final class Proposer implements ForwardedProposal.Listener {
               : core.config().server(notLeader.leaderServerId());
       gathered.forEach(proposal -> forward(proposal, leader));
     }
+  }
+
+  private List<LogEntry> entries(List<PendingProposal> proposals) {
+    if (proposals.size() == 1) { // the most frequent case where many groups are written
+      return List.of(link.flags().applyTo(proposals.get(0).entry()));
+    }
+    List<LogEntry> entries = new ArrayList<>(proposals.size());
+    for (int i = 0; i < proposals.size(); i++) {
+      entries.add(link.flags().applyTo(proposals.get(i).entry()));
+    }
+    return entries;
   }
 
   private void forward(PendingProposal proposal, Optional<ServerConfig> leader) {

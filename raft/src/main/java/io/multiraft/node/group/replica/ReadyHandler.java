@@ -52,7 +52,7 @@ final class ReadyHandler {
     if (!ready.reads().isEmpty()) {
       calls.completeReads(ready.reads(), state.appliedIndex());
     }
-    snapshots.handle(ready);
+    snapshots.handle(ready.installed() != null, ready.snapshotsWanted());
     calls.committed(ready.commitIndex());
     state.committed(ready.commitIndex());
     if (ready.stateChanged()) {

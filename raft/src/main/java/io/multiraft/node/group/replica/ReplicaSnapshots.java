@@ -17,7 +17,6 @@ import io.multiraft.node.group.snapshot.SnapshotResources;
 import io.multiraft.node.group.snapshot.SnapshotSender;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.core.RaftCore;
-import io.multiraft.node.raft.core.Ready;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import java.util.List;
@@ -102,14 +101,14 @@ final class ReplicaSnapshots {
 
   /**
    * Starts snapshot restores and transfers; called before the committed entries of the Ready are
-   * applied.
+   * applied. It gets only parts of the Ready, so that Java need not allocate that.
    */
-  void handle(Ready ready) {
-    if (ready.installed() != null) {
+  void handle(boolean installed, List<Integer> snapshotsWanted) {
+    if (installed) {
       applier.restore();
     }
-    if (!ready.snapshotsWanted().isEmpty()) {
-      ready.snapshotsWanted().forEach(sender::sendNewest);
+    if (!snapshotsWanted.isEmpty()) {
+      snapshotsWanted.forEach(sender::sendNewest);
     }
   }
 

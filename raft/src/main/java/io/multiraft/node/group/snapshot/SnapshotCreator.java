@@ -108,7 +108,7 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** Callers may still wait for a state machine that is being restored. */
   private void beginIfDue() {
-    long index = applier.applied().index();
+    long index = applier.appliedIndex();
     boolean awaited =
         !callers.isEmpty() && callers.stream().anyMatch(caller -> caller.atLeastIndex() <= index);
     boolean far =
@@ -126,7 +126,7 @@ public final class SnapshotCreator implements SnapshotCallback {
     if (stopped) {
       done.completeExceptionally(new RaftException(Reason.STOPPED, group + " has stopped"));
     } else {
-      callers.add(new Caller(done, applier.applied().index()));
+      callers.add(new Caller(done, applier.appliedIndex()));
       begin();
     }
   }
@@ -182,7 +182,7 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** Has the state machine capture or sync its state, if that is newer than the durable one. */
   private void capture() {
-    if (isNewer(applier.applied().index())) {
+    if (isNewer(applier.appliedIndex())) {
       awaitingState = true;
       awaitingSinceNanos = context.pools().nanoTime().getAsLong();
       scheduleExpiry.run();
@@ -192,9 +192,7 @@ public final class SnapshotCreator implements SnapshotCallback {
         applier.snapshot(this);
       }
     } else {
-      saved
-          .newestMeta()
-          .ifPresent(meta -> compactor.compactRequired(meta, applier.applied().index()));
+      saved.newestMeta().ifPresent(meta -> compactor.compactRequired(meta, applier.appliedIndex()));
       waitingFollowers.clear(); // they ask again
       finish();
     }
@@ -353,8 +351,7 @@ public final class SnapshotCreator implements SnapshotCallback {
     awaitingState = false;
     waitingFollowers.clear();
     LOG.warn("Failed to take snapshot of {}; retrying later: {}", group, why);
-    notBeforeIndex =
-        applier.applied().index() + Math.max(1, context.config().distanceEntries() / 4);
+    notBeforeIndex = applier.appliedIndex() + Math.max(1, context.config().distanceEntries() / 4);
     failCallers(Reason.UNKNOWN_OUTCOME, why);
     finish();
   }

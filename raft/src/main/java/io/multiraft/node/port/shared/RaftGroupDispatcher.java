@@ -3,13 +3,11 @@ package io.multiraft.node.port.shared;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 
 /**
- * Routes Raft requests to groups by group id. Thread-safe and lock-free. A request for a group that
- * is not on this node is answered with the reason (wire protocol, section 12.2).
+ * Routes Raft requests to groups by group id. Thread-safe; routing takes no lock. A request for a
+ * group that is not on this node is answered with the reason (wire protocol, section 12.2).
  */
 public final class RaftGroupDispatcher {
   /** Handles the requests of one group, on the event loop of the connection. Must not block. */
@@ -19,7 +17,7 @@ public final class RaftGroupDispatcher {
     void onRequest(RequestFrame request, RaftCaller caller, Responder responder);
   }
 
-  private final Map<Integer, Handler> groups = new ConcurrentHashMap<>();
+  private final GroupTable<Handler> groups = new GroupTable<>();
   private final int plainGroupId;
   private final IntFunction<ResultCode> absence;
   private volatile Handler node = (request, caller, responder) -> responder.drop();
@@ -48,22 +46,24 @@ public final class RaftGroupDispatcher {
    *
    * @throws IllegalStateException if the group is already registered
    */
-  public void register(int groupId, Handler handler) {
-    if (groups.putIfAbsent(groupId, handler) != null) {
+  public synchronized void register(int groupId, Handler handler) {
+    if (contains(groupId)) {
       throw new IllegalStateException("group " + groupId + " is already registered");
     }
+    groups.put(groupId, handler);
   }
 
   /** Replaces a group's handler. */
-  public void replace(int groupId, Handler handler) {
-    if (groups.replace(groupId, handler) == null) {
+  public synchronized void replace(int groupId, Handler handler) {
+    if (!contains(groupId)) {
       throw new IllegalStateException("group " + groupId + " is not registered");
     }
+    groups.put(groupId, handler);
   }
 
   /** Removes a group. Returns whether it was registered. */
-  public boolean deregister(int groupId) {
-    return groups.remove(groupId) != null;
+  public synchronized boolean deregister(int groupId) {
+    return groups.remove(groupId);
   }
 
   /** Sets the handler of requests between nodes that belong to no group. */
@@ -73,7 +73,7 @@ public final class RaftGroupDispatcher {
 
   /** Whether a group is registered. */
   public boolean contains(int groupId) {
-    return groups.containsKey(groupId);
+    return groups.get(groupId) != null;
   }
 
   /** Whether the request's group is registered. */

@@ -124,8 +124,8 @@ class ApplierOnDiskTest {
 
   private final class Outcome implements Applier.Outcome {
     @Override
-    public void applied(AppliedPosition now, List<CommittedEntry> commands, List<byte[]> results) {
-      events.add("applied " + now.index());
+    public void applied(long index, List<CommittedEntry> commands, List<byte[]> results) {
+      events.add("applied " + index);
     }
 
     @Override

@@ -448,7 +448,7 @@ class ApplierTest {
 
   private final class Outcome implements Applier.Outcome {
     @Override
-    public void applied(AppliedPosition now, List<CommittedEntry> commands, List<byte[]> answers) {
+    public void applied(long index, List<CommittedEntry> commands, List<byte[]> answers) {
       for (int i = 0; i < commands.size(); i++) {
         results.add(commands.get(i).index() + "=" + new String(answers.get(i), UTF_8));
       }

@@ -3,6 +3,7 @@ package io.multiraft.node.group.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.OnDiskStateMachine;
 import io.multiraft.node.SnapshotConfig;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.faults.SimulatedFiles;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SnapshotCreatorTest {
@@ -53,18 +56,25 @@ class SnapshotCreatorTest {
       new LaggingFollowers(() -> List.of(new PeerStatus(2, 0, 1, 0)), 1);
 
   private final MemberLog log = log();
-  private final DurableSnapshots saved;
-  private final Applier applier;
-  private final SnapshotCreator creator;
+  private DurableSnapshots saved;
+  private Applier applier;
+  private SnapshotCreator creator;
 
-  SnapshotCreatorTest() throws IOException {
-    SnapshotStore store = SnapshotStore.open(new SimulatedFiles(), Path.of("/data"), 0);
+  @BeforeEach
+  void startInMemory() throws IOException {
+    start(Machine::new);
+  }
+
+  private void start(Supplier<StateMachine> machines) throws IOException {
+    SimulatedFiles files = new SimulatedFiles();
+    files.createDirectories(Path.of("/data"));
+    SnapshotStore store = SnapshotStore.open(files, Path.of("/data"), 0);
     WorkerPools pools = new WorkerPools(poolTasks::add, poolTasks::add, () -> nowNanos);
     saved = new DurableSnapshots(7, store, log, BEGINNING, Optional.empty());
     applier =
         new Applier(
             "group 7",
-            Machine::new,
+            machines,
             saved,
             log,
             new StateHasher(4),
@@ -171,7 +181,7 @@ class SnapshotCreatorTest {
     commit(1);
     poolTasks.remove().run();
     turnLoop();
-    assertThat(applier.applied().index()).as("it is being built again").isZero();
+    assertThat(applier.appliedIndex()).as("it is being built again").isZero();
     permits.release();
     assertThat(turnLoop()).isLessThan(10);
     assertThat(done).isNotDone();
@@ -198,6 +208,23 @@ class SnapshotCreatorTest {
     commit(100);
     settle();
     assertThat(saved.index()).as("after a small one").isEqualTo(1_200);
+  }
+
+  /** Its log is compacted after a sync, which costs no more for a large state. */
+  @Test
+  void largeSnapshotDoesNotDelayStateMachineOnDisk() throws IOException {
+    start(MachineOnDisk::new);
+    writing = out -> out.write(new byte[1_024_000]);
+    commit(10);
+    settle();
+    CompletableFuture<Long> taken = request();
+    settle();
+    assertThat(taken).isCompletedWithValue(10L);
+
+    commit(100);
+    settle();
+
+    assertThat(saved.index()).isEqualTo(110);
   }
 
   /** One grown distance is more than eight of those in the configuration. */
@@ -271,7 +298,7 @@ class SnapshotCreatorTest {
   /** Tells the snapshots what was applied, as the member does. */
   private final class Outcome implements Applier.Outcome {
     @Override
-    public void applied(AppliedPosition now, List<CommittedEntry> commands, List<byte[]> results) {
+    public void applied(long index, List<CommittedEntry> commands, List<byte[]> results) {
       creator.applied(commands.size());
     }
 
@@ -289,7 +316,17 @@ class SnapshotCreatorTest {
     }
   }
 
-  private final class Machine implements StateMachine {
+  private final class MachineOnDisk extends Machine implements OnDiskStateMachine {
+    @Override
+    public long open(Path directory) {
+      return 0;
+    }
+
+    @Override
+    public void sync() {}
+  }
+
+  private class Machine implements StateMachine {
     @Override
     public List<byte[]> apply(List<CommittedEntry> batch) {
       if (throwsOnce) {
