@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.multiraft.node.port.PeerMeta;
 import io.multiraft.node.port.tls.TlsConfig;
+import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.Role;
 import io.multiraft.nuraft.NuRaftServer;
 import io.multiraft.nuraft.Options;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -40,16 +42,21 @@ class LauncherWithNuRaftTest {
         directory.resolve("data"), 2, new InetSocketAddress("127.0.0.1", port));
   }
 
-  /** First follows the NuRaft server, then leads it. */
+  private interface Step {
+    void run(RaftServer ours) throws Exception;
+  }
+
   private void runTogether(Options options, LauncherConfig config) throws Exception {
+    runTogether(options, config, GroupOptions.of(RaftLauncher.SINGLE_GROUP), ours -> {});
+  }
+
+  /** First follows the NuRaft server, then leads it. */
+  private void runTogether(Options options, LauncherConfig config, GroupOptions group, Step last)
+      throws Exception {
     try (NuRaftServer old = NuRaftServer.start(1, 0, options.timers(1_000, 2_000, 100));
         RaftLauncher launcher =
             RaftLauncher.init(
-                config,
-                id -> new CounterMachine(),
-                List.of(),
-                GroupOptions.of(RaftLauncher.SINGLE_GROUP).joiningAs(2),
-                PATIENCE)) {
+                config, id -> new CounterMachine(), List.of(), group.joiningAs(2), PATIENCE)) {
       RaftServer ours = launcher.getServer(RaftLauncher.SINGLE_GROUP).orElseThrow();
       until("the NuRaft server leads itself", () -> old.state().leads());
       assertThat(old.addServer(ServerConfig.of(2, "127.0.0.1:" + port)).get()).isZero();
@@ -67,7 +74,39 @@ class LauncherWithNuRaftTest {
       byte[] count = ours.append("b".getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
       assertThat(new String(count, UTF_8)).isEqualTo("2");
       until("the NuRaft server has it", () -> old.state().count() == 2);
+      last.run(ours);
     }
+  }
+
+  /**
+   * The leader makes this change on its own at the end of a turn, and only its own storage can
+   * commit it.
+   */
+  @Test
+  void recordsItsNodeOnceNuRaftServerIsRemoved() throws Exception {
+    LogStorage forgetful =
+        new LogStorage() {
+          @Override
+          public Optional<Contents> open() {
+            return Optional.empty();
+          }
+
+          @Override
+          public void write(Batch batch) {}
+
+          @Override
+          public void close() {}
+        };
+    runTogether(
+        new Options(),
+        LauncherConfig.of(node().build()),
+        GroupOptions.of(RaftLauncher.SINGLE_GROUP).withLogStorage(forgetful),
+        ours -> {
+          long removed =
+              ours.removeMember(ours.status().configurationIndex(), 1).get(60, TimeUnit.SECONDS);
+          until("the next change is committed", () -> ours.status().commitIndex() > removed);
+          assertThat(NodeRef.fromAux(ours.status().members().get(0).aux())).isPresent();
+        });
   }
 
   /**

@@ -255,10 +255,12 @@ public final class GroupEventLoop {
     try {
       serve(endNanos);
       collect(endNanos);
-      if (!batch.isEmpty() && !writesLost) { // else the log would have a gap
+      if (!batch.isEmpty()) {
         Batch filled = batch;
         batch = filled.next();
-        log.submit(filled);
+        if (!writesLost) { // else the log would have a gap
+          log.submit(filled);
+        }
       }
     } catch (Throwable t) {
       writesLost = true;
@@ -354,10 +356,13 @@ public final class GroupEventLoop {
   }
 
   private void persist(LoopMember group, long sequence) {
-    Runnable durable = sequence == 0 ? GroupEventLoop::ignore : new Persist(group, sequence);
-    boolean withTurn = !group.log().hasStaged() || group.log().persistStaged(batch, durable);
-    if (sequence > 0 && withTurn) {
-      batch.onDurable(durable);
+    if (sequence > 0) {
+      Runnable durable = new Persist(group, sequence);
+      if (group.log().persistStaged(batch, durable)) {
+        batch.onDurable(durable);
+      }
+    } else if (group.log().hasStaged()) {
+      group.log().persistStaged(batch, GroupEventLoop::ignore);
     }
   }
 

@@ -330,6 +330,10 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     if (executor.takeGathered()) {
       calls.propose(now);
     }
+    return handleReadys(now);
+  }
+
+  private long handleReadys(long now) {
     long persist = 0;
     boolean news = core.hasReady();
     for (boolean more = news; more && !executor.isStopped(); more = core.hasReady()) {
@@ -344,7 +348,11 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
         || calls.hasCalls()
         || !nuRaftMembership.isIdle()
         || review.isDue()) {
+      long lastIndex = log.lastIndex();
       review(news, now);
+      if (log.lastIndex() != lastIndex) { // a configuration, which must be written with its Ready
+        return Math.max(persist, handleReadys(now));
+      }
     } else if (news) {
       status.advance(core, log);
     }
