@@ -96,7 +96,8 @@ public final class TrainCommand implements Callable<Integer> {
   long trainQuietly(Path directory) throws IOException, InterruptedException {
     PrintStream screen = System.out;
     Path log = directory.resolve("nodes.log");
-    try (PrintStream file = new PrintStream(Files.newOutputStream(log), true, UTF_8)) {
+    PrintStream file = new PrintStream(Files.newOutputStream(log), true, UTF_8);
+    try (file) {
       System.setOut(file);
       return train(directory);
     } catch (IOException | RuntimeException e) {
