@@ -3,14 +3,20 @@ package io.multiraft.bench;
 import io.multiraft.bench.load.Request;
 import io.multiraft.bench.load.RoundResult;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** One system at work: three servers and a load. */
 final class Cluster implements AutoCloseable {
   private static final int LIMIT_SECONDS = 90;
+  private static final int POLL_MILLIS = 20;
 
   private final SystemKind kind;
   private final int groups;
@@ -18,6 +24,7 @@ final class Cluster implements AutoCloseable {
   private final Metrics metrics = new Metrics();
   private final LoadProcess load;
   private final Servers servers;
+  private long startMillis;
 
   private Cluster(SystemKind kind, Path home, Path directory, int groups, String serverJavaOptions)
       throws IOException {
@@ -38,9 +45,11 @@ final class Cluster implements AutoCloseable {
   static Cluster start(
       SystemKind kind, Path home, Path directory, int groups, String serverJavaOptions)
       throws IOException, InterruptedException {
+    long start = System.nanoTime();
     Cluster cluster = new Cluster(kind, home, directory, groups, serverJavaOptions);
     try {
       cluster.awaitReady();
+      cluster.startMillis = (System.nanoTime() - start) / 1_000_000;
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
@@ -49,10 +58,38 @@ final class Cluster implements AutoCloseable {
   }
 
   private void awaitReady() throws IOException, InterruptedException {
+    if (Sheet.ETCD_API.contains(kind)) {
+      for (String server : endpoints.clients()) {
+        awaitPort(server);
+      }
+    }
     if (kind == SystemKind.MULTIRAFT) {
       new MultiraftAdmin(endpoints.clients()).createGroups(groups);
     }
     command("ready");
+  }
+
+  /** This takes less of the processors from starting servers than their clients would. */
+  private void awaitPort(String server) throws IOException, InterruptedException {
+    URI address = URI.create("tcp://" + server);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+    while (true) {
+      try {
+        new Socket(address.getHost(), address.getPort()).close();
+        return;
+      } catch (ConnectException e) {
+        Optional<String> obstacle = servers.obstacle();
+        if (obstacle.isPresent() || System.nanoTime() > end) {
+          throw new IOException(obstacle.orElse(server + " does not listen"), e);
+        }
+        Thread.sleep(POLL_MILLIS);
+      }
+    }
+  }
+
+  /** How long {@link #start} took. */
+  long startMillis() {
+    return startMillis;
   }
 
   SystemKind kind() {

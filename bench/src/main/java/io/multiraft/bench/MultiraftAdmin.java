@@ -21,8 +21,6 @@ final class MultiraftAdmin {
   static final String TOKEN_FILE = "token";
   private static final String TOKEN = "of-the-benchmark";
   private static final int GROUPS_PER_CALL = 500;
-  private static final int START_ATTEMPTS = 3_000;
-  private static final int START_POLL_MILLIS = 20;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http =
@@ -41,7 +39,7 @@ final class MultiraftAdmin {
   void createGroups(int count) throws IOException, InterruptedException {
     ArrayNode members = JSON.createArrayNode();
     for (int i = 0; i < addresses.size(); i++) {
-      JsonNode node = awaitNode(addresses.get(i));
+      JsonNode node = call("GET", addresses.get(i), "/v1/node", null);
       members
           .addObject()
           .put("serverId", i + 1)
@@ -69,19 +67,6 @@ final class MultiraftAdmin {
             throw new IOException("a group was not created: " + result);
           }
         }
-      }
-    }
-  }
-
-  private JsonNode awaitNode(String address) throws IOException, InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return call("GET", address, "/v1/node", null);
-      } catch (java.net.ConnectException e) {
-        if (attempt == START_ATTEMPTS) {
-          throw e;
-        }
-        Thread.sleep(START_POLL_MILLIS);
       }
     }
   }

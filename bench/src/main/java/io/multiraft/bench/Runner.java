@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,9 @@ import java.util.Locale;
 final class Runner {
   /** Longer than the longest election timeout, which is 2 s for every system. */
   private static final int SETTLE_MILLIS = 2_200;
+
+  /** Their median is reported. */
+  private static final int COLD_STARTS = 3;
 
   private static final int COLD_OUTSTANDING = 64;
   private static final int COLD_STRETCHES = 6;
@@ -99,10 +103,9 @@ final class Runner {
 
   private Cluster start(SystemKind kind, Plan.Section section, boolean alone)
       throws IOException, InterruptedException {
-    long start = System.nanoTime();
     Cluster cluster = start(kind, section.groups());
     try {
-      long millis = (System.nanoTime() - start) / 1_000_000;
+      long millis = cluster.startMillis();
       ProcessStats server = cluster.largestServer();
       results.add(
           new Finding.Started(
@@ -182,15 +185,21 @@ final class Runner {
   }
 
   private void measureColdStart(SystemKind kind) throws IOException, InterruptedException {
-    long start = System.nanoTime();
+    long[] millis = new long[COLD_STARTS];
+    for (int i = 0; i < COLD_STARTS - 1; i++) {
+      try (Cluster cluster = start(kind, 1)) {
+        millis[i] = cluster.startMillis();
+      }
+    }
     try (Cluster cluster = start(kind, 1)) {
-      long readyMillis = (System.nanoTime() - start) / 1_000_000;
+      millis[COLD_STARTS - 1] = cluster.startMillis();
+      say("%s: ready after %s ms", kind.title(), Arrays.toString(millis));
+      Arrays.sort(millis);
       List<RoundResult> stretches = new ArrayList<>();
       for (int i = 0; i < COLD_STRETCHES; i++) {
         stretches.add(cluster.load(Request.PUT, COLD_OUTSTANDING, COLD_STRETCH_MILLIS));
       }
-      results.add(new Finding.ColdStart(kind, readyMillis, stretches));
-      say("%s: ready after %d ms, then measured for a minute", kind.title(), readyMillis);
+      results.add(new Finding.ColdStart(kind, millis[COLD_STARTS / 2], stretches));
     }
   }
 

@@ -104,10 +104,13 @@ final class Servers implements AutoCloseable {
   /** Ends the processes; their data goes, their logs stay. */
   @Override
   public void close() throws IOException {
-    // etcd would wait for seconds to hand over its leadership; Java may have a profile to write
-    processes.forEach(kind == SystemKind.ETCD ? Process::destroyForcibly : Process::destroy);
     try {
-      signal("CONT"); // a paused process would not handle the signal
+      if (kind == SystemKind.ETCD) { // it would wait for seconds to hand over its leadership
+        processes.forEach(Process::destroyForcibly);
+      } else { // Java may have a profile to write
+        signal("CONT"); // a paused process would not handle the next signal
+        processes.forEach(Process::destroy);
+      }
       for (Process process : processes) {
         if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
           process.destroyForcibly().waitFor();

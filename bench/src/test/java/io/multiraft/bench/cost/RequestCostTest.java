@@ -67,22 +67,22 @@ class RequestCostTest {
   @Test
   void oneWriteAtATime() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.LIBRARY, 1)) {
-      check(cluster, Request.PUT, 1, 100, new Cost(34_000, 23, 16, 4));
+      check(cluster, Request.PUT, 1, 100, new Cost(22_000, 23, 16, 4));
     }
   }
 
   @Test
   void aWriteToEachOfManyGroups() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.LIBRARY, 100)) {
-      check(cluster, Request.PUT, 100, 1_000, new Cost(28_000, 2, 1.5, 0.4));
+      check(cluster, Request.PUT, 100, 1_000, new Cost(12_000, 2, 1.5, 0.4));
     }
   }
 
   @Test
   void oneRequestOfAnEtcdClientAtATime() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.ETCD, 1)) {
-      check(cluster, Request.PUT, 1, 100, new Cost(60_000, 32, 21, 4));
-      check(cluster, Request.GET, 1, 100, new Cost(36_000, 21, 9, 0.5));
+      check(cluster, Request.PUT, 1, 100, new Cost(50_000, 32, 21, 4));
+      check(cluster, Request.GET, 1, 100, new Cost(32_000, 21, 9, 0.5));
     }
   }
 
