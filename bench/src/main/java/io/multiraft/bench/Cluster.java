@@ -17,6 +17,11 @@ import java.util.concurrent.TimeUnit;
 final class Cluster implements AutoCloseable {
   private static final int LIMIT_SECONDS = 90;
   private static final int POLL_MILLIS = 20;
+  private static final int REST_MILLIS = 500;
+  private static final int MAX_REST_LOOKS = 10;
+
+  /** Of one core. */
+  private static final int IDLE_PERCENT = 10;
 
   private final SystemKind kind;
   private final int groups;
@@ -104,16 +109,21 @@ final class Cluster implements AutoCloseable {
     RoundResult result = load(sheet.request(), sheet.outstanding(), millis);
     double requests = Math.max(1, result.requests());
     List<ProcessStats> after = servers.stats();
-    return new Finding.Round(
-        sheet.name(),
-        kind,
-        result,
-        (cpuNanos(after) - cpuNanos(before)) / requests / 1e3,
-        (load.cpuNanos() - loadCpu) / requests / 1e3,
-        (wakeUps(after) - wakeUps(before)) / requests,
-        kind.syncsMetric().isPresent()
-            ? (syncs() - syncs) / (double) Servers.COUNT / requests
-            : Double.NaN);
+    Finding.Round round =
+        new Finding.Round(
+            sheet.name(),
+            kind,
+            result,
+            (cpuNanos(after) - cpuNanos(before)) / requests / 1e3,
+            (load.cpuNanos() - loadCpu) / requests / 1e3,
+            (wakeUps(after) - wakeUps(before)) / requests,
+            kind.syncsMetric().isPresent()
+                ? (syncs() - syncs) / (double) Servers.COUNT / requests
+                : Double.NaN);
+    if (sheet.request() == Request.PUT) {
+      compact();
+    }
+    return round;
   }
 
   /** Has the load work for a time. */
@@ -154,21 +164,26 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Drops all but the last version of each key, as the libraries' state machines do at once. */
-  void compact() throws IOException, InterruptedException {
+  private void compact() throws IOException, InterruptedException {
     if (Sheet.ETCD_API.contains(kind)) {
       command("compact");
     }
   }
 
-  /** Stops the servers with SIGSTOP, so that they cost the system that is measured nothing. */
-  void pause() throws IOException, InterruptedException {
-    servers.signal("STOP");
-  }
-
-  /** Lets them go on; a former leader may still answer and step down a moment later. */
-  void resume() throws IOException, InterruptedException {
-    servers.signal("CONT");
-    command("ready");
+  /**
+   * Waits until the servers and the load use hardly any CPU time, for a few seconds at most. They
+   * are not stopped with a signal, since they would elect new leaders afterwards.
+   */
+  void rest() throws IOException, InterruptedException {
+    long used = cpuNanos(servers.stats()) + load.cpuNanos();
+    for (int look = 0; look < MAX_REST_LOOKS; look++) {
+      long before = used;
+      Thread.sleep(REST_MILLIS);
+      used = cpuNanos(servers.stats()) + load.cpuNanos();
+      if (used - before <= TimeUnit.MILLISECONDS.toNanos(REST_MILLIS) * IDLE_PERCENT / 100) {
+        return;
+      }
+    }
   }
 
   private String command(String line) throws IOException, InterruptedException {

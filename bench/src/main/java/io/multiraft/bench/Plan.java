@@ -30,11 +30,6 @@ record Plan(
     List<Request> requests(SystemKind system) {
       return sheets(system).stream().map(Sheet::request).distinct().toList();
     }
-
-    /** The most requests that this system has under way at a time. */
-    int outstanding(SystemKind system) {
-      return sheets(system).stream().mapToInt(Sheet::outstanding).max().orElseThrow();
-    }
   }
 
   /**
@@ -68,11 +63,12 @@ record Plan(
    * Java compiles what runs often, and etcd has nothing to compile. A library with many groups
    * needs longest: it has no AOT cache, and the compiler shares the processors with more work.
    */
-  int warmUpMillis(SystemKind system, int groups) {
+  long warmUpMillis(SystemKind system, Section section) {
+    long millis = (long) warmUpMillis * section.requests(system).size();
     if (system == SystemKind.ETCD) {
-      return warmUpMillis / 10;
+      return millis / 10;
     }
-    return groups > 1 && system != SystemKind.MULTIRAFT ? 2 * warmUpMillis : warmUpMillis;
+    return section.groups() > 1 && system != SystemKind.MULTIRAFT ? 2 * millis : millis;
   }
 
   /** The systems whose first minute is measured. */

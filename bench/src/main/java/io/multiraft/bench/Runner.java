@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Carries a plan out. What disturbs the machine for a while should disturb all systems that are
@@ -18,8 +19,8 @@ import java.util.Locale;
  * then on.
  */
 final class Runner {
-  /** Longer than the longest election timeout, which is 2 s for every system. */
-  private static final int SETTLE_MILLIS = 2_200;
+  /** So many turns of a warm-up are followed by a rest. */
+  private static final int WARM_UP_RESTS = 3;
 
   /** Their median is reported. */
   private static final int COLD_STARTS = 3;
@@ -59,16 +60,15 @@ final class Runner {
   private void run(Plan.Section section) throws IOException, InterruptedException {
     List<Cluster> clusters = new ArrayList<>();
     String work = section.groups() == 1 ? "1 group" : section.groups() + " groups";
-    boolean alone = section.systems().size() == 1;
     try {
       for (SystemKind kind : section.systems()) {
-        attempt(kind, work, () -> clusters.add(start(kind, section, alone)));
+        attempt(kind, work, () -> clusters.add(start(kind, section)));
       }
       for (int round = 0; round < plan.rounds(); round++) {
         List<Cluster> turns = new ArrayList<>(clusters);
         Collections.rotate(turns, -round); // each round another system begins
         for (Cluster cluster : turns) {
-          if (!attempt(cluster.kind(), work, () -> takeTurn(cluster, section, alone))) {
+          if (!attempt(cluster.kind(), work, () -> takeTurn(cluster, section))) {
             clusters.remove(cluster);
             cluster.close();
           }
@@ -101,7 +101,7 @@ final class Runner {
     }
   }
 
-  private Cluster start(SystemKind kind, Plan.Section section, boolean alone)
+  private Cluster start(SystemKind kind, Plan.Section section)
       throws IOException, InterruptedException {
     Cluster cluster = start(kind, section.groups());
     try {
@@ -112,9 +112,7 @@ final class Runner {
               kind, section.groups(), millis, server.residentBytes(), server.threads()));
       say("%s, groups: %d, started in %d ms", kind.title(), section.groups(), millis);
       warmUp(cluster, section);
-      if (!alone) {
-        cluster.pause();
-      }
+      makeRoom(cluster, section);
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
@@ -128,36 +126,27 @@ final class Runner {
   }
 
   /**
-   * With each kind of request that is measured later. Single requests take other branches than many
-   * at a time; if they came only later, Java would compile again while they are measured.
+   * With turns like those that are measured, rests included. Java compiles a method again when it
+   * takes a branch for the first time, as it does for single requests or for a group that wakes up.
    */
   private void warmUp(Cluster cluster, Plan.Section section)
       throws IOException, InterruptedException {
-    int millis = plan.warmUpMillis(cluster.kind(), section.groups());
-    for (Request request : section.requests(cluster.kind())) {
-      int singleMillis = section.groups() == 1 ? millis / 5 : 0;
-      if (singleMillis > 0) {
-        cluster.load(request, 1, singleMillis);
+    long millis = plan.warmUpMillis(cluster.kind(), section);
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    int turns = 0;
+    for (; System.nanoTime() < end; turns++) {
+      for (Sheet sheet : section.sheets(cluster.kind())) {
+        cluster.run(sheet, plan.millis());
       }
-      RoundResult warm =
-          cluster.load(request, section.outstanding(cluster.kind()), millis - singleMillis);
-      say(
-          "%s: warmed up with %d %ss, %.0f a second",
-          cluster.kind().title(),
-          warm.requests(),
-          request.name().toLowerCase(Locale.ROOT),
-          warm.requestsPerSecond());
-      cluster.compact();
+      if (turns < WARM_UP_RESTS) {
+        cluster.rest();
+      }
     }
+    say("%s: warmed up with %d turns", cluster.kind().title(), turns);
   }
 
-  private void takeTurn(Cluster cluster, Plan.Section section, boolean alone)
+  private void takeTurn(Cluster cluster, Plan.Section section)
       throws IOException, InterruptedException {
-    if (!alone) {
-      cluster.resume();
-      cluster.load(Request.PUT, section.outstanding(cluster.kind()), SETTLE_MILLIS);
-      cluster.compact();
-    }
     for (Sheet sheet : section.sheets(cluster.kind())) {
       Finding.Round round = cluster.run(sheet, plan.millis());
       results.add(round);
@@ -169,19 +158,20 @@ final class Runner {
           round.load().p50Nanos() / 1_000,
           round.load().p99Nanos() / 1_000,
           round.load().failures() == 0 ? "" : ", " + round.load().failures() + " failures");
-      if (sheet.request() == Request.PUT) {
-        cluster.compact();
-      }
     }
-    if (!alone) {
-      cluster.pause();
+    makeRoom(cluster, section);
+  }
+
+  /** What a system still has to do must not take the processors from the next. */
+  private static void makeRoom(Cluster cluster, Plan.Section section)
+      throws IOException, InterruptedException {
+    if (section.systems().size() > 1) {
+      cluster.rest();
     }
   }
 
   private void verify(Cluster cluster) throws IOException, InterruptedException {
-    cluster.resume();
     say("%s: verified %d keys", cluster.kind().title(), cluster.verify());
-    cluster.pause();
   }
 
   private void measureColdStart(SystemKind kind) throws IOException, InterruptedException {

@@ -62,17 +62,6 @@ final class Servers implements AutoCloseable {
     return directory.resolve("server-" + id + ".log");
   }
 
-  /** Sends all of them a signal, such as {@code STOP}. */
-  void signal(String name) throws IOException, InterruptedException {
-    List<String> kill = new ArrayList<>(List.of("kill", "-" + name));
-    processes.stream()
-        .filter(Process::isAlive)
-        .forEach(process -> kill.add(Long.toString(process.pid())));
-    if (kill.size() > 2) {
-      new ProcessBuilder(kill).inheritIO().start().waitFor();
-    }
-  }
-
   /** Says which server has ended and why, if one has. */
   Optional<String> obstacle() throws IOException {
     for (int id = 1; id <= processes.size(); id++) {
@@ -104,13 +93,9 @@ final class Servers implements AutoCloseable {
   /** Ends the processes; their data goes, their logs stay. */
   @Override
   public void close() throws IOException {
+    // etcd would wait for seconds to hand over its leadership; Java may have a profile to write
+    processes.forEach(kind == SystemKind.ETCD ? Process::destroyForcibly : Process::destroy);
     try {
-      if (kind == SystemKind.ETCD) { // it would wait for seconds to hand over its leadership
-        processes.forEach(Process::destroyForcibly);
-      } else { // Java may have a profile to write
-        signal("CONT"); // a paused process would not handle the next signal
-        processes.forEach(Process::destroy);
-      }
       for (Process process : processes) {
         if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
           process.destroyForcibly().waitFor();
