@@ -24,10 +24,7 @@ public interface Client extends AutoCloseable {
    */
   record Stored(long version, byte[] value) {}
 
-  /**
-   * Returns once the group's leader takes requests; called before the first write and whenever the
-   * cluster was paused.
-   */
+  /** Returns once the group's leader takes requests; called before the first write. */
   void awaitLeader(int group) throws Exception;
 
   /** One request, one Raft entry, one answer. */
