@@ -19,7 +19,8 @@ final class SoleMemberEntry {
    * @param members the newest configuration in the log
    */
   static void stage(GroupLog log, ClusterConfig members, int serverId) {
-    long term = log.hardState().term() + 1;
+    // entries that arrived in this turn may have a term that the hard state does not have yet
+    long term = Math.max(log.hardState().term(), log.term(log.lastIndex())) + 1;
     long index = log.lastIndex() + 1;
     byte[] alone = ConfigCodec.encode(members.survivor(serverId, index));
     log.append(index, List.of(LogEntry.of(term, EntryType.CONF, alone)));
