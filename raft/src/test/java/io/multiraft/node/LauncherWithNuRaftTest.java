@@ -102,10 +102,14 @@ class LauncherWithNuRaftTest {
         LauncherConfig.of(node().build()),
         GroupOptions.of(RaftLauncher.SINGLE_GROUP).withLogStorage(forgetful),
         ours -> {
+          long first = ours.status().lastIndex() - 1; // of its term, a configuration; then "b"
+          until("its first entry is durable", () -> ours.status().configurationIndex() >= first);
           long removed =
               ours.removeMember(ours.status().configurationIndex(), 1).get(60, TimeUnit.SECONDS);
           until("the next change is committed", () -> ours.status().commitIndex() > removed);
-          assertThat(NodeRef.fromAux(ours.status().members().get(0).aux())).isPresent();
+          until(
+              "it names the node",
+              () -> NodeRef.fromAux(ours.status().members().get(0).aux()).isPresent());
         });
   }
 
