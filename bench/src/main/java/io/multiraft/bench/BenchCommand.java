@@ -62,7 +62,7 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--warm-up-millis",
       paramLabel = "N",
       description =
-          "Duration of the warm-up with each kind of request; twice that for libraries with many groups.")
+          "Duration of a warm-up; twice that with both puts and gets, and for libraries with many groups.")
   private Integer warmUpMillis;
 
   @Option(

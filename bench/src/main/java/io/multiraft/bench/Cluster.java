@@ -160,6 +160,7 @@ final class Cluster implements AutoCloseable {
 
   /** Reads everything back that was written; throws when something is not as it must be. */
   int verify() throws IOException, InterruptedException {
+    command("ready"); // a leader may have changed since the last write
     return Integer.parseInt(command("verify"));
   }
 
@@ -173,17 +174,20 @@ final class Cluster implements AutoCloseable {
   /**
    * Waits until the servers and the load use hardly any CPU time, for a few seconds at most. They
    * are not stopped with a signal, since they would elect new leaders afterwards.
+   *
+   * @return false if they are still busy
    */
-  void rest() throws IOException, InterruptedException {
+  boolean rest() throws IOException, InterruptedException {
     long used = cpuNanos(servers.stats()) + load.cpuNanos();
     for (int look = 0; look < MAX_REST_LOOKS; look++) {
       long before = used;
       Thread.sleep(REST_MILLIS);
       used = cpuNanos(servers.stats()) + load.cpuNanos();
       if (used - before <= TimeUnit.MILLISECONDS.toNanos(REST_MILLIS) * IDLE_PERCENT / 100) {
-        return;
+        return true;
       }
     }
+    return false;
   }
 
   private String command(String line) throws IOException, InterruptedException {

@@ -19,8 +19,10 @@ import java.util.concurrent.TimeUnit;
  * then on.
  */
 final class Runner {
-  /** So many turns of a warm-up are followed by a rest. */
-  private static final int WARM_UP_RESTS = 3;
+  /** So many turns of a warm-up are followed by a pause, in which groups become quiescent. */
+  private static final int WARM_UP_PAUSES = 3;
+
+  private static final int PAUSE_MILLIS = 500;
 
   /** Their median is reported. */
   private static final int COLD_STARTS = 3;
@@ -126,8 +128,8 @@ final class Runner {
   }
 
   /**
-   * With turns like those that are measured, rests included. Java compiles a method again when it
-   * takes a branch for the first time, as it does for single requests or for a group that wakes up.
+   * With turns like those that are measured. Java compiles a method again when it takes a branch
+   * for the first time, as it does for single requests or for a group that wakes up.
    */
   private void warmUp(Cluster cluster, Plan.Section section)
       throws IOException, InterruptedException {
@@ -138,8 +140,9 @@ final class Runner {
       for (Sheet sheet : section.sheets(cluster.kind())) {
         cluster.run(sheet, plan.millis());
       }
-      if (turns < WARM_UP_RESTS) {
-        cluster.rest();
+      if (turns < WARM_UP_PAUSES) {
+        Thread.sleep(PAUSE_MILLIS);
+        end += TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS);
       }
     }
     say("%s: warmed up with %d turns", cluster.kind().title(), turns);
@@ -163,10 +166,10 @@ final class Runner {
   }
 
   /** What a system still has to do must not take the processors from the next. */
-  private static void makeRoom(Cluster cluster, Plan.Section section)
+  private void makeRoom(Cluster cluster, Plan.Section section)
       throws IOException, InterruptedException {
-    if (section.systems().size() > 1) {
-      cluster.rest();
+    if (section.systems().size() > 1 && !cluster.rest()) {
+      say("%s: still busy while the next system is measured", cluster.kind().title());
     }
   }
 

@@ -85,7 +85,11 @@ final class Servers implements AutoCloseable {
   List<ProcessStats> stats() throws IOException {
     List<ProcessStats> all = new ArrayList<>();
     for (Process process : processes) {
-      all.add(ProcessStats.of(process.pid()));
+      try {
+        all.add(ProcessStats.of(process.pid()));
+      } catch (IOException e) {
+        throw new IOException(obstacle().orElse(e.toString()), e);
+      }
     }
     return all;
   }

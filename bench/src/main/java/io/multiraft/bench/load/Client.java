@@ -24,7 +24,10 @@ public interface Client extends AutoCloseable {
    */
   record Stored(long version, byte[] value) {}
 
-  /** Returns once the group's leader takes requests; called before the first write. */
+  /**
+   * Returns once the group's leader takes requests; called before the first write and the last
+   * check.
+   */
   void awaitLeader(int group) throws Exception;
 
   /** One request, one Raft entry, one answer. */
