@@ -8,7 +8,6 @@ import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -60,7 +59,7 @@ public final class Applier {
   /** Start of the batch being applied, 0 if none. */
   private volatile long applyingSinceNanos;
 
-  private final Progress applied = new Progress();
+  private final ApplyCursor applied = new ApplyCursor();
   private boolean isOnDisk;
   private long commitIndex;
   private SnapshotCallback snapshotCallback;
@@ -140,7 +139,7 @@ public final class Applier {
   }
 
   /** The position of the state machine. */
-  public AppliedPosition applied() {
+  AppliedPosition applied() {
     return applied.position();
   }
 
@@ -284,7 +283,7 @@ public final class Applier {
 
   private void takeSnapshot(SnapshotCallback taker) {
     StateMachineRef from = current.ref();
-    AppliedPosition point = applied.position();
+    AppliedPosition point = applied();
     boolean syncs = onlySync;
     attemptingIndex = point.index() + 1;
     if (isOnDisk()) {
@@ -326,7 +325,7 @@ public final class Applier {
     }
     run(
         pools.apply(),
-        () -> batches.applyAndHash(to, last, commands),
+        () -> batches.apply(to, last, commands),
         done -> {
           batches.adjustSize(commands.size(), done.nanos());
           applied(slice, commands, done.results());
@@ -337,25 +336,23 @@ public final class Applier {
   /** Applies a quick batch at once; returns false if a worker has to apply it. */
   private boolean applyIfQuick(
       StateMachineRef to, List<LogEntry> slice, List<CommittedEntry> commands) {
-    List<byte[]> results;
-    Optional<WindowHash> window;
+    BatchApplier.Applied done;
     try {
       if (!quick.allow(to, commands)) {
         return false;
       }
-      results = BatchApplier.apply(to, commands);
-      window = hash.applied(applied.index() + slice.size(), commands, results, to.machine());
+      done = batches.apply(to, applied.index() + slice.size(), commands);
     } catch (Throwable t) {
       Throwable cause = FatalErrors.rethrowIfFatal(t);
       busy = true;
       loop.accept(() -> finished(null, cause, nothing -> {}));
       return true;
     }
-    quick.took(pools.nanoTime().getAsLong() - applyingSinceNanos);
     applyingSinceNanos = 0;
-    applied(slice, commands, results);
-    if (window.isPresent()) {
-      outcome.hashed(window.get());
+    quick.took(done.nanos());
+    applied(slice, commands, done.results());
+    if (done.window().isPresent()) {
+      outcome.hashed(done.window().get());
     }
     if (applied.index() < commitIndex) {
       loop.accept(this::next); // after other groups

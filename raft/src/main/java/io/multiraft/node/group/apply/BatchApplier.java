@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 /**
  * Reads committed entries in batches, has a state machine apply their commands, and checks and
  * hashes the results. {@link Applier} decides when and on which thread. Used on the group's event
- * loop, unless noted otherwise.
+ * loop, except {@link #apply}.
  */
 final class BatchApplier {
   private static final long MAX_BYTES = 1 << 20;
@@ -64,20 +64,13 @@ final class BatchApplier {
   }
 
   /**
-   * Applies the commands of a batch, and hashes the results. On a worker, one batch at a time.
+   * Applies the commands of a batch. On a worker or the event loop, one batch at a time.
    *
    * @param lastIndex where the batch ends
    */
-  Applied applyAndHash(StateMachineRef ref, long lastIndex, List<CommittedEntry> commands) {
-    long began = nanoTime.getAsLong();
-    List<byte[]> results = apply(ref, commands);
-    Optional<WindowHash> window = hash.applied(lastIndex, commands, results, ref.machine());
-    return new Applied(results, window, nanoTime.getAsLong() - began);
-  }
-
-  /** Applies the commands of a batch; returns their results. On a worker or the event loop. */
-  static List<byte[]> apply(StateMachineRef ref, List<CommittedEntry> commands) {
+  Applied apply(StateMachineRef ref, long lastIndex, List<CommittedEntry> commands) {
     StateMachine to = ref.machine();
+    long began = nanoTime.getAsLong();
     List<byte[]> results = commands.isEmpty() ? List.of() : to.apply(commands);
     if (results.size() != commands.size() || hasNull(results)) {
       throw new IllegalStateException(
@@ -90,7 +83,8 @@ final class BatchApplier {
     if (ref.disk().isPresent()) {
       ref.disk().get().applied(commands);
     }
-    return results;
+    Optional<WindowHash> window = hash.applied(lastIndex, commands, results, to);
+    return new Applied(results, window, nanoTime.getAsLong() - began);
   }
 
   private static boolean hasNull(List<byte[]> results) {

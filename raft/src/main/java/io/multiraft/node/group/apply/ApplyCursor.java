@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The {@link AppliedPosition} of a running state machine, which moves with each batch. */
-final class Progress {
+final class ApplyCursor {
   private long index;
   private long term;
   private ClusterConfig config;
