@@ -31,7 +31,16 @@ public interface LogDriver {
   /** There is something to write. Any thread. */
   void workAvailable();
 
-  /** Blocks until the writer has stopped. Called after it was asked to stop. */
+  /**
+   * Runs slow work that no batch waits for, in the order of the calls. Called by a step. The task
+   * never throws.
+   */
+  void runInBackground(Runnable task);
+
+  /**
+   * Blocks until the writer has stopped and the work in the background is done. Called after the
+   * writer was asked to stop.
+   */
   void awaitStopped();
 
   /** The clock for the duration of steps, like {@link System#nanoTime()}. Any thread. */
@@ -47,7 +56,7 @@ public interface LogDriver {
         });
   }
 
-  /** Runs the steps on a new thread, with the system's clock. */
+  /** Runs the steps and the work in the background on new threads, with the system's clock. */
   static LogDriver thread(ThreadFactory factory) {
     return new LogThread(factory);
   }

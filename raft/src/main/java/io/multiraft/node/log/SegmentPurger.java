@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
  * Deletes the oldest segment once no group needs an entry in it. What else is in it is written
  * again first, a few groups with each sync. When all of that is durable, a purged record is
- * written, and when that is durable too, the file is deleted. On the writer's thread.
+ * written, and when that is durable too, the file is deleted in the background. On the writer's
+ * thread.
  */
 final class SegmentPurger {
   private static final int MAX_GROUPS_PER_SYNC = 512;
@@ -27,6 +29,7 @@ final class SegmentPurger {
   private final Segments segments;
   private final LogState state;
   private final long maxLogBytes;
+  private final Executor background;
   private final List<Segment> inOrder;
 
   private Consumer<PinnedSegment> onPinnedSegment = pinned -> {};
@@ -45,7 +48,14 @@ final class SegmentPurger {
   /** The oldest segment was found pinned when this many releases had happened; -1: not checked. */
   private long pinnedAtReleases = -1;
 
-  SegmentPurger(Segments segments, LogState state, long maxLogBytes) {
+  /** Of a deletion in the background. */
+  private volatile Throwable failure;
+
+  /**
+   * @param background deletes files, which takes many times as long as a sync
+   */
+  SegmentPurger(Segments segments, LogState state, long maxLogBytes, Executor background) {
+    this.background = background;
     this.segments = segments;
     this.state = state;
     this.maxLogBytes = maxLogBytes;
@@ -104,16 +114,35 @@ final class SegmentPurger {
     return records;
   }
 
-  /** Everything written so far is durable: deletes the oldest segment if its purge is recorded. */
+  /**
+   * Everything written so far is durable: starts to delete the oldest segment if its purge is
+   * recorded.
+   *
+   * @throws IOException if a deletion has failed
+   */
   void afterSync() throws IOException {
-    if (inOrder.size() < 2 || state.purged().firstSequence() <= oldest().header().sequence()) {
-      return;
+    if (inOrder.size() >= 2 && state.purged().firstSequence() > oldest().header().sequence()) {
+      Segment purged = inOrder.remove(0);
+      segments.remove(purged);
+      state.removeSegment(purged.header().baseOffset());
+      long firstKept = oldest().header().sequence();
+      background.execute(() -> deleteBefore(firstKept));
+      pinnedAtReleases = -1;
     }
-    Segment purged = inOrder.remove(0);
-    segments.remove(purged);
-    state.removeSegment(purged.header().baseOffset());
-    segments.deleteBefore(oldest().header().sequence());
-    pinnedAtReleases = -1;
+    if (failure != null) {
+      throw new IOException("cannot delete an old segment: " + failure, failure);
+    }
+  }
+
+  /** Not after a failure: the files that follow would be deleted with a gap before them. */
+  private void deleteBefore(long sequence) {
+    try {
+      if (failure == null) {
+        segments.deleteBefore(sequence);
+      }
+    } catch (Throwable t) {
+      failure = t;
+    }
   }
 
   private Segment oldest() {

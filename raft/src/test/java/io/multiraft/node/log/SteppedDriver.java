@@ -1,9 +1,31 @@
 package io.multiraft.node.log;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
+
 /** Runs the steps of a log's writer when the test calls {@link #step}. */
 final class SteppedDriver implements LogDriver {
+  private final Queue<Runnable> background = new ArrayDeque<>();
+  private final int maxWaitingTasks;
   private Steps steps;
   private boolean available;
+
+  SteppedDriver() {
+    this(0);
+  }
+
+  /** Lets the work in the background fall behind by so many tasks. */
+  SteppedDriver(int maxWaitingTasks) {
+    this.maxWaitingTasks = maxWaitingTasks;
+  }
+
+  @Override
+  public void runInBackground(Runnable task) {
+    background.add(task);
+    if (background.size() > maxWaitingTasks) {
+      background.remove().run();
+    }
+  }
 
   @Override
   public void start(Steps started) {
@@ -31,6 +53,9 @@ final class SteppedDriver implements LogDriver {
   public void awaitStopped() {
     while (step()) {
       continue;
+    }
+    while (!background.isEmpty()) {
+      background.remove().run();
     }
   }
 

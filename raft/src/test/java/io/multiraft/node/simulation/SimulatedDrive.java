@@ -54,6 +54,11 @@ final class SimulatedDrive implements LogDriver {
     }
   }
 
+  @Override
+  public void runInBackground(Runnable task) {
+    task.run();
+  }
+
   private void write() {
     if (isOver()) {
       return;
