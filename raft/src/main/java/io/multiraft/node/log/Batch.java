@@ -3,23 +3,30 @@ package io.multiraft.node.log;
 import io.multiraft.node.log.record.EncodedBatch;
 import io.multiraft.node.log.record.LifecycleRecord;
 import io.multiraft.node.log.segment.BlockHeader;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
 
 /**
  * What one event loop writes in one turn: everything that its groups have staged, and meta records.
- * After a crash either all of it is in the log or nothing. Filled by one thread, submitted once.
+ * After a crash either all of it is in the log or nothing. Filled by one thread, then submitted.
  */
 public final class Batch {
+  private static final int MAX_SPARES = 4;
+
   private final Executor executor;
-  private final List<StagedWrite> staged;
-  private final List<Runnable> callbacks;
+  private final List<StagedWrite> staged = new ArrayList<>();
+  private final List<Runnable> callbacks = new ArrayList<>();
+
+  /** Completed batches for {@link #next}; null until that is called. Used on the executor. */
+  private Deque<Batch> spares;
 
   /** How many of the staged writes come before each callback. */
-  private int[] callbackPositions;
+  private int[] callbackPositions = new int[1];
 
   private int[] bodyOffsets = {};
   private byte[] buffer;
@@ -28,19 +35,18 @@ public final class Batch {
    * @param executor completes the batch: the event loop that owns its groups
    */
   public Batch(Executor executor) {
-    this(executor, 1, 1);
-  }
-
-  private Batch(Executor executor, int expectedWrites, int expectedCallbacks) {
     this.executor = executor;
-    staged = new ArrayList<>(expectedWrites);
-    callbacks = new ArrayList<>(expectedCallbacks);
-    callbackPositions = new int[Math.max(1, expectedCallbacks)];
   }
 
-  /** Returns an empty batch for the same executor, with room for as much as this one has. */
+  /**
+   * Returns an empty batch for the same executor: if possible a completed one, whose lists have
+   * room for a turn. So this batch must not be used after it was submitted. On the executor.
+   */
   public Batch next() {
-    return new Batch(executor, staged.size(), callbacks.size());
+    spares = spares == null ? new ArrayDeque<>(MAX_SPARES) : spares;
+    Batch next = spares.isEmpty() ? new Batch(executor) : spares.removeLast();
+    next.spares = spares;
+    return next;
   }
 
   /** Moves everything that the group has staged into this batch. */
@@ -85,7 +91,7 @@ public final class Batch {
   /** Whether it writes entries again that are in the log already. */
   boolean rewritesTail() {
     for (StagedWrite write : staged) {
-      if (write instanceof StagedWrite.Entries entries && entries.rewritesTail()) {
+      if (write instanceof StagedEntries entries && entries.rewritesTail()) {
         return true;
       }
     }
@@ -112,8 +118,10 @@ public final class Batch {
     int padding = EncodedBatch.paddedLength(recordBytes) - (int) recordBytes;
     buffer = buffers.apply((int) copiedBytes + padding);
     EncodedBatch.Builder body = new EncodedBatch.Builder(buffer);
-    bodyOffsets = new int[staged.size()];
-    for (int i = 0; i < bodyOffsets.length; i++) {
+    if (bodyOffsets.length < staged.size()) {
+      bodyOffsets = new int[Math.max(staged.size(), 2 * bodyOffsets.length)];
+    }
+    for (int i = 0; i < staged.size(); i++) {
       bodyOffsets[i] = body.length();
       staged.get(i).encode(body);
     }
@@ -127,7 +135,7 @@ public final class Batch {
 
   /** Updates the state of the log, now that the body is written at this log offset. */
   void applyTo(LogState state, long bodyLogOffset) {
-    for (int i = 0; i < bodyOffsets.length; i++) {
+    for (int i = 0; i < staged.size(); i++) {
       staged
           .get(i)
           .applyTo(state, bodyLogOffset - BlockHeader.BYTES, bodyLogOffset + bodyOffsets[i]);
@@ -140,16 +148,22 @@ public final class Batch {
    */
   void complete(long bodyLogOffset) {
     int called = 0;
-    for (int i = 0; i < bodyOffsets.length; i++) {
+    for (int i = 0; i < staged.size(); i++) {
       while (called < callbacks.size() && callbackPositions[called] <= i) {
         callbacks.get(called++).run();
       }
-      if (staged.get(i) instanceof StagedWrite.Entries entries) {
+      if (staged.get(i) instanceof StagedEntries entries) {
         entries.log().markDurable(entries, bodyLogOffset + bodyOffsets[i]);
       }
     }
     while (called < callbacks.size()) {
       callbacks.get(called++).run();
+    }
+    if (spares != null && spares.size() < MAX_SPARES) {
+      staged.clear();
+      callbacks.clear();
+      buffer = null;
+      spares.addLast(this);
     }
   }
 }

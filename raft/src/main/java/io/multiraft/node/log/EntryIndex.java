@@ -1,21 +1,15 @@
 package io.multiraft.node.log;
 
 import io.multiraft.node.raft.EntryType;
-import java.util.Arrays;
 
 /**
  * The entries of a group's log: their terms, their positions, and which of them are configurations.
  * Owned by the thread that owns the log.
  */
 final class EntryIndex {
-  private static final long[] NONE = {};
-  private static final int MIN_POSITIONS = 8;
-
   private final TermRuns terms = new TermRuns();
   private final IndexList configIndices = new IndexList();
-
-  /** Of the entries from {@link #firstIndex} on. */
-  private long[] positions = NONE;
+  private final EntryPositions positions = new EntryPositions();
 
   private long firstIndex = 1;
   private long previousTerm;
@@ -50,21 +44,17 @@ final class EntryIndex {
 
   /** The position that was last set for this entry. */
   long position(long index) {
-    return positions[slot(index)];
+    return positions.get(index);
   }
 
   void setPosition(long index, long position) {
-    positions[slot(index)] = position;
+    positions.set(index, position);
   }
 
   /** Adds an entry after the last one. */
   void append(long term, byte type, long position) {
     lastIndex++;
-    if (slot(lastIndex) == positions.length) {
-      int capacity = Math.max(MIN_POSITIONS, positions.length + (positions.length >> 1));
-      positions = Arrays.copyOf(positions, capacity);
-    }
-    positions[slot(lastIndex)] = position;
+    positions.set(lastIndex, position);
     terms.append(lastIndex, term);
     if (type == EntryType.CONF) {
       configIndices.append(lastIndex);
@@ -88,12 +78,10 @@ final class EntryIndex {
   void compact(long keepFromIndex, long termBefore) {
     previousTerm = termBefore;
     if (keepFromIndex > firstIndex) {
-      int kept = Math.toIntExact(lastIndex + 1 - keepFromIndex);
-      int from = slot(keepFromIndex);
-      positions = kept == 0 ? NONE : Arrays.copyOfRange(positions, from, from + kept);
+      positions.compact(keepFromIndex);
       firstIndex = keepFromIndex;
       configIndices.compact(firstIndex);
-      terms.compact(kept == 0 ? lastIndex + 1 : firstIndex);
+      terms.compact(firstIndex);
     }
   }
 
@@ -101,13 +89,9 @@ final class EntryIndex {
   void reset(long index, long termBefore) {
     terms.truncate(firstIndex);
     configIndices.truncate(firstIndex);
-    positions = NONE;
+    positions.clear();
     firstIndex = index;
     previousTerm = termBefore;
     lastIndex = index - 1;
-  }
-
-  private int slot(long index) {
-    return Math.toIntExact(index - firstIndex);
   }
 }

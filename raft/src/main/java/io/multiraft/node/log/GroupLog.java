@@ -129,7 +129,7 @@ public final class GroupLog implements MemberLog {
     staged.add(
         StagedWrite.Housekeeping.of(
             new TailRewritten(groupId, firstIndex(), entryIndex.previousTerm())));
-    staged.add(new StagedWrite.Entries(this, firstIndex(), nextAppendId, all, true));
+    staged.add(new StagedEntries(this, firstIndex(), nextAppendId, all, true));
     truncate(firstIndex());
     for (LogEntry entry : all) {
       entryIndex.append(entry.term(), entry.type(), ~nextAppendId++);
@@ -223,7 +223,7 @@ public final class GroupLog implements MemberLog {
               .formatted(groupId, entries.size(), fromIndex, lastIndex(), hardState.commitIndex()));
     }
     truncate(fromIndex);
-    staged.add(new StagedWrite.Entries(this, fromIndex, nextAppendId, List.copyOf(entries), false));
+    staged.add(new StagedEntries(this, fromIndex, nextAppendId, List.copyOf(entries), false));
     for (int i = 0; i < entries.size(); i++) {
       LogEntry entry = entries.get(i);
       entryIndex.append(entry.term(), entry.type(), ~nextAppendId++);
@@ -262,18 +262,22 @@ public final class GroupLog implements MemberLog {
 
   /** Moves what is staged; the hard state last, since it may refer to the entries. */
   void moveStagedTo(List<StagedWrite> batch) {
+    StagedWrite last = null;
     for (int i = 0; i < staged.size(); i++) {
-      batch.add(staged.get(i));
+      last = staged.get(i);
+      batch.add(last);
     }
     staged.clear();
-    if (hardStateStaged) {
+    if (hardStateStaged && last instanceof StagedEntries entries) {
+      entries.followedBy(hardState);
+    } else if (hardStateStaged) {
       batch.add(new StagedWrite.GroupHardState(groupId, hardState));
-      hardStateStaged = false;
     }
+    hardStateStaged = false;
   }
 
   /** The entries are durable, the first one at this log offset. */
-  void markDurable(StagedWrite.Entries batch, long logOffset) {
+  void markDurable(StagedEntries batch, long logOffset) {
     long index = batch.firstIndex();
     long stamp = batch.firstAppendId();
     long at = logOffset;

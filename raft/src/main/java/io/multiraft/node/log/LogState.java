@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The state that results from all records in the log. Recovery builds it, then the writer applies
@@ -38,7 +39,8 @@ final class LogState {
   /** Of the segment that is being written. */
   private SegmentContents newest;
 
-  private final Set<Integer> unindexedGroupIds = new HashSet<>();
+  /** A set of ids; most groups enter it again after each group index, so they are not boxed. */
+  private final IntObjectMap<Boolean> unindexedGroupIds = new IntObjectHashMap<>();
 
   /** Begins with each group index, as every group has to be noted again then. */
   private long period;
@@ -103,7 +105,9 @@ final class LogState {
 
   /** The groups with records after the last group index. */
   GroupIndex groupIndex() {
-    return groupIndex(lastGroupIndexOffset, unindexedRemovedGroups, unindexedGroupIds);
+    IntStream.Builder ids = IntStream.builder();
+    unindexedGroupIds.entries().forEach(entry -> ids.add(entry.key()));
+    return groupIndex(lastGroupIndexOffset, unindexedRemovedGroups, ids.build());
   }
 
   /** The groups with records in this segment or a later one. */
@@ -114,7 +118,7 @@ final class LogState {
       groupIds.addAll(segment.groupIds());
       removedGroups |= segment.hasRemovedGroups();
     }
-    return groupIndex(baseOffset, removedGroups, groupIds);
+    return groupIndex(baseOffset, removedGroups, groupIds.stream().mapToInt(Integer::intValue));
   }
 
   /** The base of the first segment that no group index in a later segment covers, if any. */
@@ -128,8 +132,8 @@ final class LogState {
     return Optional.empty();
   }
 
-  private GroupIndex groupIndex(long fromOffset, boolean removedGroups, Set<Integer> groupIds) {
-    int[] ascending = groupIds.stream().mapToInt(Integer::intValue).sorted().toArray();
+  private GroupIndex groupIndex(long fromOffset, boolean removedGroups, IntStream groupIds) {
+    int[] ascending = groupIds.sorted().toArray();
     return new GroupIndex(fromOffset, removedGroups, nodeState.highestGroupIdSeen(), ascending);
   }
 
@@ -175,13 +179,13 @@ final class LogState {
       newest.addGroup(groupId);
     }
     if (group == null || group.isFirstIn(period)) {
-      unindexedGroupIds.add(groupId);
+      unindexedGroupIds.put(groupId, Boolean.TRUE);
     }
   }
 
   private void addGroupRecord(int groupId) {
     newest.addGroup(groupId);
-    unindexedGroupIds.add(groupId);
+    unindexedGroupIds.put(groupId, Boolean.TRUE);
   }
 
   private void removeGroup(int groupId) {

@@ -6,12 +6,14 @@ import io.multiraft.node.log.record.HousekeepingCodec;
 import io.multiraft.node.log.record.HousekeepingRecord;
 import io.multiraft.node.log.record.LifecycleCodec;
 import io.multiraft.node.log.record.LifecycleRecord;
-import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.core.HardState;
-import java.util.List;
 
 /** Something that waits in memory to be written with its batch. */
-sealed interface StagedWrite {
+sealed interface StagedWrite
+    permits StagedEntries,
+        StagedWrite.GroupHardState,
+        StagedWrite.Lifecycle,
+        StagedWrite.Housekeeping {
   /** Bytes of its records, payloads included. */
   long recordBytes();
 
@@ -30,62 +32,6 @@ sealed interface StagedWrite {
    */
   void applyTo(LogState state, long blockOffset, long logOffset);
 
-  /**
-   * Entries as they were appended.
-   *
-   * @param firstAppendId distinguishes this append from later ones at the same indices
-   * @param rewritesTail whether these are all entries of the group, written again
-   */
-  record Entries(
-      GroupLog log,
-      long firstIndex,
-      long firstAppendId,
-      List<LogEntry> entries,
-      boolean rewritesTail)
-      implements StagedWrite {
-    long lastIndex() {
-      return firstIndex + entries.size() - 1;
-    }
-
-    @Override
-    public long recordBytes() {
-      long bytes = 0;
-      for (int i = 0; i < entries.size(); i++) {
-        bytes += EntryCodec.entryBytes(entries.get(i));
-      }
-      return bytes;
-    }
-
-    @Override
-    public long copiedBytes() {
-      long bytes = 0;
-      for (int i = 0; i < entries.size(); i++) {
-        LogEntry entry = entries.get(i);
-        bytes +=
-            EncodedBatch.isReferenced(entry)
-                ? EntryCodec.ENTRY_HEADER_BYTES
-                : EntryCodec.entryBytes(entry);
-      }
-      return bytes;
-    }
-
-    @Override
-    public void encode(EncodedBatch.Builder body) {
-      for (int i = 0; i < entries.size(); i++) {
-        body.putEntry(log.groupId(), firstIndex + i, entries.get(i));
-      }
-    }
-
-    @Override
-    public void applyTo(LogState state, long blockOffset, long logOffset) {
-      state.applyEntries(log.groupId(), lastIndex(), recordBytes());
-      GroupLogState group = state.groups().get(log.groupId());
-      if (group != null && rewritesTail) {
-        group.entriesRewritten(log, logOffset);
-      }
-    }
-  }
-
   /** A group's hard state. */
   record GroupHardState(int groupId, HardState hardState) implements StagedWrite {
     @Override
@@ -95,6 +41,10 @@ sealed interface StagedWrite {
 
     @Override
     public void encode(EncodedBatch.Builder body) {
+      encode(body, groupId, hardState);
+    }
+
+    static void encode(EncodedBatch.Builder body, int groupId, HardState hardState) {
       EntryCodec.putHardState(body.buffer(), groupId, hardState);
     }
 

@@ -1,0 +1,113 @@
+package io.multiraft.node.log;
+
+import io.multiraft.node.log.record.EncodedBatch;
+import io.multiraft.node.log.record.EntryCodec;
+import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.HardState;
+import java.util.List;
+
+/** Entries as they were appended, and the hard state that nearly every append is followed by. */
+final class StagedEntries implements StagedWrite {
+  private final GroupLog log;
+  private final long firstIndex;
+  private final long firstAppendId;
+  private final List<LogEntry> entries;
+  private final boolean rewritesTail;
+
+  /** Null if none follows. */
+  private HardState hardState;
+
+  /**
+   * @param firstAppendId distinguishes this append from later ones at the same indices
+   * @param rewritesTail whether these are all entries of the group, written again
+   */
+  StagedEntries(
+      GroupLog log,
+      long firstIndex,
+      long firstAppendId,
+      List<LogEntry> entries,
+      boolean rewritesTail) {
+    this.log = log;
+    this.firstIndex = firstIndex;
+    this.firstAppendId = firstAppendId;
+    this.entries = entries;
+    this.rewritesTail = rewritesTail;
+  }
+
+  /** Writes this hard state after the entries. Before the batch is submitted. */
+  void followedBy(HardState next) {
+    hardState = next;
+  }
+
+  GroupLog log() {
+    return log;
+  }
+
+  long firstIndex() {
+    return firstIndex;
+  }
+
+  long firstAppendId() {
+    return firstAppendId;
+  }
+
+  List<LogEntry> entries() {
+    return entries;
+  }
+
+  boolean rewritesTail() {
+    return rewritesTail;
+  }
+
+  @Override
+  public long recordBytes() {
+    return entryBytes() + hardStateBytes();
+  }
+
+  private long entryBytes() {
+    long bytes = 0;
+    for (int i = 0; i < entries.size(); i++) {
+      bytes += EntryCodec.entryBytes(entries.get(i));
+    }
+    return bytes;
+  }
+
+  private int hardStateBytes() {
+    return hardState == null ? 0 : EntryCodec.HARD_STATE_BYTES;
+  }
+
+  @Override
+  public long copiedBytes() {
+    long bytes = hardStateBytes();
+    for (int i = 0; i < entries.size(); i++) {
+      LogEntry entry = entries.get(i);
+      bytes +=
+          EncodedBatch.isReferenced(entry)
+              ? EntryCodec.ENTRY_HEADER_BYTES
+              : EntryCodec.entryBytes(entry);
+    }
+    return bytes;
+  }
+
+  @Override
+  public void encode(EncodedBatch.Builder body) {
+    for (int i = 0; i < entries.size(); i++) {
+      body.putEntry(log.groupId(), firstIndex + i, entries.get(i));
+    }
+    if (hardState != null) {
+      GroupHardState.encode(body, log.groupId(), hardState);
+    }
+  }
+
+  @Override
+  public void applyTo(LogState state, long blockOffset, long logOffset) {
+    state.applyEntries(log.groupId(), firstIndex + entries.size() - 1, entryBytes());
+    GroupLogState group = rewritesTail ? state.groups().get(log.groupId()) : null;
+    if (group != null) {
+      group.entriesRewritten(log, logOffset);
+    }
+    if (hardState != null) {
+      state.applyHardState(log.groupId(), hardState);
+    }
+  }
+}
