@@ -105,28 +105,39 @@ final class Leadership {
       return new Proposal.NotLeader(Role.NO_LEADER);
     }
     long bytes = 0;
-    LogEntry[] appended = new LogEntry[entries.size()];
-    for (int i = 0; i < appended.length; i++) {
-      LogEntry entry = entries.get(i);
-      bytes += ENTRY_OVERHEAD_BYTES + entry.payload().length;
-      appended[i] =
-          new LogEntry(
-              state.term(),
-              entry.type(),
-              entry.timestampMicros(),
-              entry.hasCrc(),
-              entry.payloadCrc(),
-              entry.payload());
+    for (int i = 0; i < entries.size(); i++) {
+      bytes += ENTRY_OVERHEAD_BYTES + entries.get(i).payload().length;
     }
     if (!uncommitted.hasRoom(bytes, config.limits().maxUncommittedBytes())) {
       return new Proposal.Overloaded();
     }
     long firstIndex = nextIndex();
-    state.append(firstIndex, List.of(appended), List.of());
+    state.append(firstIndex, inThisTerm(entries), List.of());
     uncommitted.add(state.log().lastIndex(), bytes);
     previousProposalNanos = lastProposalNanos;
     lastProposalNanos = state.nowNanos();
     return new Proposal.Appended(firstIndex, state.term());
+  }
+
+  private List<LogEntry> inThisTerm(List<LogEntry> entries) {
+    if (entries.size() == 1) { // the most frequent case where many groups are written
+      return List.of(inThisTerm(entries.get(0)));
+    }
+    LogEntry[] all = new LogEntry[entries.size()];
+    for (int i = 0; i < all.length; i++) {
+      all[i] = inThisTerm(entries.get(i));
+    }
+    return List.of(all);
+  }
+
+  private LogEntry inThisTerm(LogEntry entry) {
+    return new LogEntry(
+        state.term(),
+        entry.type(),
+        entry.timestampMicros(),
+        entry.hasCrc(),
+        entry.payloadCrc(),
+        entry.payload());
   }
 
   /** Proposes a configuration change if it is possible now. */
@@ -254,7 +265,11 @@ final class Leadership {
 
   /** Returns the progress of the other members. */
   List<PeerStatus> peers() {
-    return replication.peers().stream()
+    List<PeerStatus> peers = replication.peers();
+    if (!quiescence.isQuiescent()) {
+      return peers;
+    }
+    return peers.stream()
         .map(peer -> quiescence.isQuiescentFollower(peer.serverId()) ? peer.heardNow() : peer)
         .toList();
   }

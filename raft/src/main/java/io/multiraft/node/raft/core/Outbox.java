@@ -52,32 +52,29 @@ final class Outbox {
     return messages == null && durableMessages == null && reads == null && snapshotsWanted == null;
   }
 
+  /** Returns null if there are none, like the following methods. */
   List<Outgoing> takeMessages() {
     List<Outgoing> taken = messages;
     messages = null;
-    return orEmpty(taken);
+    return taken;
   }
 
   List<Outgoing> takeDurableMessages() {
     List<Outgoing> taken = durableMessages;
     durableMessages = null;
-    return orEmpty(taken);
+    return taken;
   }
 
   List<ReadResult> takeReads() {
     List<ReadResult> taken = reads;
     reads = null;
-    return orEmpty(taken);
+    return taken;
   }
 
   List<Integer> takeSnapshotsWanted() {
     List<Integer> taken = snapshotsWanted;
     snapshotsWanted = null;
-    return orEmpty(taken);
-  }
-
-  private static <T> List<T> orEmpty(List<T> list) {
-    return list == null ? List.of() : list;
+    return taken;
   }
 
   /** Returns the list with one more element: immutable up to two, and from then on mutable. */

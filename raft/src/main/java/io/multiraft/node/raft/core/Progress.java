@@ -139,6 +139,10 @@ final class Progress {
     maxBatchBytes = bytes;
   }
 
+  boolean limitsBatchBytes() {
+    return maxBatchBytes != 0;
+  }
+
   /** Sets whether the follower wants new commit indices at once. */
   void awaitsCommits(boolean awaits) {
     awaitsCommits = awaits;

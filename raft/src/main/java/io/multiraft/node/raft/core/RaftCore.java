@@ -324,7 +324,7 @@ public final class RaftCore {
     return readyTracker.hasChanges();
   }
 
-  /** Returns the next Ready. */
+  /** Returns the next Ready, which replaces the one before. */
   public Ready takeReady() {
     flush();
     return readyTracker.next();

@@ -1,9 +1,10 @@
 package io.multiraft.node.raft.core;
 
 import io.multiraft.node.raft.Role;
+import java.util.List;
 
-/** Creates {@link Ready}s from what has changed since the previous one. */
-final class ReadyTracker {
+/** The last {@link Ready} of a core. Becomes the next one with what has changed since. */
+final class ReadyTracker implements Ready {
   private final RaftState state;
   private HardState hardState;
   private long commitIndex;
@@ -11,6 +12,16 @@ final class ReadyTracker {
   private int leaderServerId;
   private long term;
   private long sequence;
+  private boolean hardStateChanged;
+  private boolean mustPersist;
+  private boolean stateChanged;
+  private SnapshotMeta installed;
+
+  // Null if empty, as in the outbox.
+  private List<Outgoing> messages;
+  private List<Outgoing> durableMessages;
+  private List<Integer> snapshotsWanted;
+  private List<ReadResult> reads;
 
   /**
    * Creates a tracker for a member that has had no Ready yet.
@@ -29,54 +40,99 @@ final class ReadyTracker {
         || !state.outbox().isEmpty()
         || termOrVoteChanged()
         || state.commitIndex() != commitIndex
-        || stateChanged();
+        || roleLeaderOrTermChanged();
   }
 
   /** Returns the next Ready. */
   Ready next() {
-    boolean stateChanged = stateChanged();
+    stateChanged = roleLeaderOrTermChanged();
     boolean appended = state.takeAppended();
     // Persist the commit index before each new configuration, so that after a restart at most one
     // configuration is not known to be committed. Also persist that a configuration came into
     // force: members that it removed may be gone after a restart.
-    boolean writeHardState =
+    hardStateChanged =
         termOrVoteChanged()
             || (appended && hardState.commitIndex() != state.commitIndex())
             || hardState.commitIndex() < state.membership().inForce().logIndex();
-    if (writeHardState) {
+    mustPersist = hardStateChanged || appended;
+    if (hardStateChanged) {
       hardState = new HardState(state.term(), state.votedFor(), state.commitIndex());
     }
     sequence++;
     state
         .durability()
-        .handedOut(
-            sequence,
-            writeHardState || appended,
-            state.log().lastIndex(),
-            state.term(),
-            state.votedFor());
+        .handedOut(sequence, mustPersist, state.log().lastIndex(), state.term(), state.votedFor());
     commitIndex = state.commitIndex();
     if (stateChanged) {
       rememberState();
     }
-    return new Ready(
-        sequence,
-        writeHardState ? hardState : null,
-        writeHardState || appended,
-        state.outbox().takeMessages(),
-        state.outbox().takeDurableMessages(),
-        state.takeInstalled(),
-        commitIndex,
-        state.outbox().takeSnapshotsWanted(),
-        state.outbox().takeReads(),
-        stateChanged);
+    messages = state.outbox().takeMessages();
+    durableMessages = state.outbox().takeDurableMessages();
+    installed = state.takeInstalled();
+    snapshotsWanted = state.outbox().takeSnapshotsWanted();
+    reads = state.outbox().takeReads();
+    return this;
+  }
+
+  @Override
+  public long sequence() {
+    return sequence;
+  }
+
+  @Override
+  public HardState hardState() {
+    return hardStateChanged ? hardState : null;
+  }
+
+  @Override
+  public boolean mustPersist() {
+    return mustPersist;
+  }
+
+  @Override
+  public List<Outgoing> messages() {
+    return orEmpty(messages);
+  }
+
+  @Override
+  public List<Outgoing> durableMessages() {
+    return orEmpty(durableMessages);
+  }
+
+  @Override
+  public SnapshotMeta installed() {
+    return installed;
+  }
+
+  @Override
+  public long commitIndex() {
+    return commitIndex;
+  }
+
+  @Override
+  public List<Integer> snapshotsWanted() {
+    return orEmpty(snapshotsWanted);
+  }
+
+  @Override
+  public List<ReadResult> reads() {
+    return orEmpty(reads);
+  }
+
+  @Override
+  public boolean stateChanged() {
+    return stateChanged;
+  }
+
+  private static <T> List<T> orEmpty(List<T> list) {
+    return list == null ? List.of() : list;
   }
 
   private boolean termOrVoteChanged() {
     return hardState.term() != state.term() || hardState.votedFor() != state.votedFor();
   }
 
-  private boolean stateChanged() {
+  private boolean roleLeaderOrTermChanged() {
     return role != state.role() || leaderServerId != state.leaderServerId() || term != state.term();
   }
 

@@ -241,9 +241,10 @@ final class Replication {
    */
   void sendEntries(boolean commitsToo) {
     boolean unreachable = false;
+    AppendRequest last = null;
     for (int i = 0; i < peers.size(); i++) {
       Progress peer = peers.get(i);
-      sendEntries(peer);
+      last = sendEntries(peer, last);
       if (commitsToo || peer.awaitsCommits()) {
         sendCommitIndex(peer);
       }
@@ -259,7 +260,14 @@ final class Replication {
     return peer.isRemoved() && peer.isInSnapshot();
   }
 
-  private void sendEntries(Progress peer) {
+  /**
+   * Followers mostly lack the same entries, and then get the same request: correlations only have
+   * to rise for each of them.
+   *
+   * @param others the last request for another follower in this round, null if there was none
+   * @return the last request of this round
+   */
+  private AppendRequest sendEntries(Progress peer, AppendRequest others) {
     long lastIndex = state.log().lastIndex();
     long firstIndex = state.log().firstIndex();
     if (peer.isInSnapshot() && peer.matchIndex() >= firstIndex - 1) {
@@ -271,20 +279,36 @@ final class Replication {
       peer.snapshotRequested();
       state.outbox().wantSnapshot(peer.serverId());
     }
+    AppendRequest sent = null;
     // Send a probe even without entries: an idle group has none for a new member.
     while ((peer.nextIndex() <= lastIndex || peer.isMatchUnknown())
         && peer.canSendEntries(config, state.nowNanos())) {
       long prevIndex = peer.nextIndex() - 1;
-      List<LogEntry> entries = prevIndex == lastIndex ? List.of() : entries(peer, lastIndex);
+      boolean same =
+          sent == null
+              && others != null
+              && others.prevLogIndex() == prevIndex
+              && !peer.limitsBatchBytes();
+      sent =
+          same
+              ? others
+              : request(prevIndex, prevIndex == lastIndex ? List.of() : entries(peer, lastIndex));
+      List<LogEntry> entries = sent.entries();
       long bytes = 0;
       for (int i = 0; i < entries.size(); i++) {
         bytes += entries.get(i).payload().length;
       }
       long coveredIndex = prevIndex + entries.size();
-      long correlation = append(peer.serverId(), prevIndex, entries);
+      state.send(peer.serverId(), sent);
       peer.sentEntries(
-          correlation, prevIndex, coveredIndex, bytes, state.commitIndex(), state.nowNanos());
+          sent.correlation(),
+          prevIndex,
+          coveredIndex,
+          bytes,
+          state.commitIndex(),
+          state.nowNanos());
     }
+    return sent == null ? others : sent;
   }
 
   /** Whether this follower lacks entries or, if requested, the commit index. */
@@ -323,24 +347,24 @@ final class Replication {
   /** The previous entry is one that the follower has, so it can answer at once. */
   private void sendHeartbeat(Progress peer) {
     boolean compacted = peer.matchIndex() < state.log().firstIndex() - 1;
-    long correlation = append(peer.serverId(), compacted ? 0 : peer.matchIndex(), List.of());
+    AppendRequest heartbeat = request(compacted ? 0 : peer.matchIndex(), List.of());
+    state.send(peer.serverId(), heartbeat);
     peer.sentHeartbeat(
-        correlation, state.commitIndex(), state.nowNanos(), config.limits().maxInFlightMessages());
+        heartbeat.correlation(),
+        state.commitIndex(),
+        state.nowNanos(),
+        config.limits().maxInFlightMessages());
   }
 
-  private long append(int serverId, long prevIndex, List<LogEntry> entries) {
+  private AppendRequest request(long prevIndex, List<LogEntry> entries) {
     Invariant.check(state.term() == term, "leader of term %d sends in term %d", term, state.term());
-    long correlation = state.outbox().takeCorrelation();
-    state.send(
-        serverId,
-        new AppendRequest(
-            correlation,
-            state.term(),
-            state.log().term(prevIndex),
-            prevIndex,
-            state.commitIndex(),
-            entries));
-    return correlation;
+    return new AppendRequest(
+        state.outbox().takeCorrelation(),
+        state.term(),
+        state.log().term(prevIndex),
+        prevIndex,
+        state.commitIndex(),
+        entries);
   }
 
   /** Whether this member is the leader or answered within the last election timeout. */
@@ -402,15 +426,13 @@ final class Replication {
 
   /** Returns the progress of the other members. */
   List<PeerStatus> peers() {
-    return peers.stream()
-        .filter(peer -> !peer.isRemoved())
-        .map(
-            peer ->
-                new PeerStatus(
-                    peer.serverId(),
-                    peer.matchIndex(),
-                    peer.nextIndex(),
-                    state.nowNanos() - peer.aliveNanos()))
-        .toList();
+    List<PeerStatus> all = new ArrayList<>(peers.size());
+    for (Progress peer : peers) {
+      if (!peer.isRemoved()) {
+        long silentNanos = state.nowNanos() - peer.aliveNanos();
+        all.add(new PeerStatus(peer.serverId(), peer.matchIndex(), peer.nextIndex(), silentNanos));
+      }
+    }
+    return all;
   }
 }

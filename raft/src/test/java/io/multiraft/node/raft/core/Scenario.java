@@ -56,7 +56,7 @@ final class Scenario {
   private final Map<Integer, RaftCore> cores = new TreeMap<>();
   private final Map<Integer, SimLog> logs = new TreeMap<>();
   private final Map<Integer, SimDisk> disks = new TreeMap<>();
-  private final Map<Integer, Deque<Ready>> held = new TreeMap<>();
+  private final Map<Integer, Deque<Unfinished>> held = new TreeMap<>();
   private final Map<Integer, Long> committed = new TreeMap<>();
   private final Set<Integer> slowDisks = new HashSet<>();
   private final Set<Integer> isolated = new HashSet<>();
@@ -453,14 +453,21 @@ final class Scenario {
       }
       disks.get(id).submit(ready.sequence(), records);
       if (slowDisks.contains(id) && (ready.mustPersist() || !held.get(id).isEmpty())) {
-        held.get(id).addLast(ready);
+        held.get(id).addLast(new Unfinished(ready));
       } else {
-        finish(id, ready);
+        finish(id, new Unfinished(ready));
       }
     }
   }
 
-  private void finish(int id, Ready ready) {
+  /** What is left of a Ready until it is durable. */
+  private record Unfinished(long sequence, List<Outgoing> durableMessages) {
+    Unfinished(Ready ready) {
+      this(ready.sequence(), ready.durableMessages());
+    }
+  }
+
+  private void finish(int id, Unfinished ready) {
     disks.get(id).finishOldest();
     send(id, ready.durableMessages());
     with(id, core -> core.persisted(ready.sequence(), nowNanos));
