@@ -125,8 +125,12 @@ final class FrameParser {
     return value == ResultCode.OK.value() ? ResultCode.OK : new ResultCode(value);
   }
 
-  /** Adds the frames of a {@link FrameBatch}, each as if it had been sent alone. */
-  void batch(List<Object> out) {
+  /**
+   * Adds the frames of a {@link FrameBatch}, each as if it had been sent alone.
+   *
+   * @param listener is offered responses to appends; null if there is none
+   */
+  void batch(List<Object> out, AppendResponseListener listener) {
     boolean requests = type.isRequest();
     int headerBytes =
         (requests ? RequestFrame.LEGACY_HEADER_BYTES : ResponseFrame.LEGACY_HEADER_BYTES)
@@ -141,7 +145,11 @@ final class FrameParser {
           Reason.BATCH, "%d bytes where frames take %d each".formatted(remaining(), itemBytes));
     }
     while (remaining() > 0) {
-      out.add(requests ? requestItem() : responseItem());
+      if (requests) {
+        out.add(requestItem());
+      } else {
+        responseItem(out, listener);
+      }
     }
   }
 
@@ -172,23 +180,36 @@ final class FrameParser {
         List.of());
   }
 
-  private ResponseFrame responseItem() {
+  private void responseItem(List<Object> out, AppendResponseListener listener) {
     MessageType item = itemType();
     int groupId = in.readIntLE();
-    return new ResponseFrame(
-        item,
-        in.readIntLE(),
-        in.readIntLE(),
-        in.readLongLE(),
-        in.readLongLE(),
-        in.readByte() == 1,
-        FrameBatch.ITEM_FLAGS,
-        groupId,
-        in.readLongLE(),
-        null,
-        0,
-        NOTHING,
-        null);
+    int sourceId = in.readIntLE();
+    int destinationId = in.readIntLE();
+    long term = in.readLongLE();
+    long nextIndex = in.readLongLE();
+    boolean accepted = in.readByte() == 1;
+    long requestId = in.readLongLE();
+    if (listener != null
+        && item == MessageType.APPEND_ENTRIES_RESPONSE
+        && out.isEmpty() // else it would overtake those frames
+        && listener.offer(requestId, term, nextIndex, accepted)) {
+      return;
+    }
+    out.add(
+        new ResponseFrame(
+            item,
+            sourceId,
+            destinationId,
+            term,
+            nextIndex,
+            accepted,
+            FrameBatch.ITEM_FLAGS,
+            groupId,
+            requestId,
+            null,
+            0,
+            NOTHING,
+            null));
   }
 
   private byte[] meta() {

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Decodes the {@link RequestFrame}s of an incoming connection, or the {@link ResponseFrame}s of an
@@ -31,6 +32,7 @@ public final class RaftFrameDecoder extends ByteToMessageDecoder {
   private final FrameChecksum checksum = new FrameChecksum();
   private final int legacyHeaderBytes;
   private final int bodyBytesOffset;
+  private AppendResponseListener appendResponses;
   private boolean capablePeer;
   private boolean headerVerified;
   private boolean broken;
@@ -65,6 +67,11 @@ public final class RaftFrameDecoder extends ByteToMessageDecoder {
   /** Accepts Multiraft's own frames from now on: the peer has sent its {@link Hello}. */
   public void markPeerCapable() {
     capablePeer = true;
+  }
+
+  /** Offers batched responses to appends to a listener first. The order of all responses stays. */
+  public void offerAppendResponsesTo(AppendResponseListener listener) {
+    appendResponses = Objects.requireNonNull(listener);
   }
 
   /** Returns the buffered bytes of an incomplete frame. */
@@ -149,7 +156,7 @@ public final class RaftFrameDecoder extends ByteToMessageDecoder {
     }
     parser.begin(type, in, frames, start + headerBytes + bodyBytes);
     if (type.isBatch()) {
-      parser.batch(out);
+      parser.batch(out, appendResponses);
     } else {
       out.add(requests ? parser.request() : parser.response());
     }

@@ -52,6 +52,40 @@ class ManyGroupsFramesTest {
     }
   }
 
+  /** Once one is passed on as a frame, those after it would overtake it. */
+  @Test
+  void offersResponsesToAppendsInTheirOrder() {
+    RequestFrame vote =
+        RequestFrame.legacy(MessageType.PRE_VOTE_REQUEST, 1, 2, 3, 3, 42, 42, List.of());
+    List<ResponseFrame> first =
+        List.of(
+            ResponseFrame.to(HEARTBEAT.extended(7, 1), 2, 3, 43, true),
+            ResponseFrame.to(HEARTBEAT.extended(8, 2), 2, 4, 17, false),
+            ResponseFrame.to(vote.extended(7, 3), 2, 3, 0, true),
+            ResponseFrame.to(HEARTBEAT.extended(7, 4), 2, 3, 44, true));
+    List<ResponseFrame> second =
+        List.of(
+            ResponseFrame.to(HEARTBEAT.extended(7, 5), 2, 3, 45, true),
+            ResponseFrame.to(HEARTBEAT.extended(7, 6), 2, 3, 46, true));
+    EmbeddedChannel channel = Frames.receiver(false, FrameLimits.DEFAULT, true);
+    List<String> offered = new ArrayList<>();
+    channel
+        .pipeline()
+        .get(RaftFrameDecoder.class)
+        .offerAppendResponsesTo(
+            (requestId, term, nextIndex, accepted) -> {
+              offered.add("%d: %d %d %s".formatted(requestId, term, nextIndex, accepted));
+              return requestId != 6;
+            });
+    for (List<ResponseFrame> frames : List.of(first, second)) {
+      FrameBatch batch = new FrameBatch(MessageType.BATCH_RESPONSE, frames);
+      channel.writeInbound(RaftFrameEncoder.encode(UnpooledByteBufAllocator.DEFAULT, batch));
+    }
+    assertThat(offered)
+        .containsExactly("1: 3 43 true", "2: 4 17 false", "5: 3 45 true", "6: 3 46 true");
+    assertThat(Frames.received(channel)).containsExactly(first.get(2), first.get(3), second.get(1));
+  }
+
   private static void checkItem(JsonNode item, Frame frame) {
     assertThat(frame.type().code()).isEqualTo(item.get("type").asInt());
     assertThat(frame.groupId()).isEqualTo(item.get("group_id").asInt());

@@ -2,6 +2,7 @@ package io.multiraft.node.group.loop;
 
 import io.multiraft.node.log.Batch;
 import io.multiraft.node.log.NodeLog;
+import io.multiraft.node.port.shared.MpscQueue;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayDeque;
@@ -67,7 +68,10 @@ public final class GroupEventLoop {
   private final Consumer<Throwable> onFatal;
   private final TimerQueue timers;
   private final ElectionLimiter electionLimiter;
-  private final RunQueue queued = new RunQueue();
+
+  /** Of the groups that have pending actions, in the order in which they got them. */
+  private final MpscQueue<Inbox> queued = new MpscQueue<>();
+
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Set<LoopMember> groups = new LinkedHashSet<>();
   private final Queue<LoopMember> dirty = new ArrayDeque<>();
@@ -84,7 +88,7 @@ public final class GroupEventLoop {
   private boolean writesLost;
 
   /** Begins the next turn, because the last one had served it already. */
-  private LoopMember servedAgain;
+  private Inbox servedAgain;
 
   /** Time after the last action of this turn, so that the clock is read once per action. */
   private long turnNanos;
@@ -201,8 +205,13 @@ public final class GroupEventLoop {
 
   /** Runs an action of a group in one of the next turns; an exception stops only that group. */
   public void execute(LoopMember group, Runnable action) {
-    if (group.inbox().add(action)) {
-      queued.add(group);
+    execute(group.inbox(), GroupAction.of(action));
+  }
+
+  /** Like {@link #execute(LoopMember, Runnable)}, without an object of its own. */
+  public void execute(Inbox inbox, GroupAction action) {
+    if (inbox.add(action)) {
+      queued.add(inbox);
       schedule();
     }
   }
@@ -282,24 +291,24 @@ public final class GroupEventLoop {
   private void serve(long endNanos) {
     int served = 0;
     do {
-      LoopMember group = servedAgain != null ? servedAgain : queued.poll();
+      Inbox inbox = servedAgain != null ? servedAgain : queued.poll();
       servedAgain = null;
-      if (group == null) {
+      if (inbox == null) {
         return;
       }
-      if (!group.inbox().beginSlice(turns)) {
-        servedAgain = group;
+      if (!inbox.beginSlice(turns)) {
+        servedAgain = inbox;
         return;
       }
       try {
-        serve(group);
+        serve(inbox);
       } finally {
-        if (group.inbox().endSlice()) {
-          queued.add(group);
+        if (inbox.endSlice()) {
+          queued.add(inbox);
         }
       }
-      if (group.inbox().isDirty()) {
-        collect(group);
+      if (inbox.isDirty()) {
+        collect(inbox.group());
       }
     } while (!isTurnOver(++served, endNanos));
   }
@@ -309,11 +318,15 @@ public final class GroupEventLoop {
     return groupsDone >= MIN_GROUPS_PER_TURN && turnNanos - endNanos >= 0;
   }
 
-  private void serve(LoopMember group) {
+  private void serve(Inbox inbox) {
     long startNanos = turnNanos;
     int actions = 0;
-    for (Runnable action = group.inbox().poll(); action != null; action = group.inbox().poll()) {
-      runGuarded(group, action);
+    for (GroupAction action = inbox.poll(); action != null; action = inbox.poll()) {
+      try {
+        action.run();
+      } catch (Throwable t) { // stops only this group
+        inbox.group().crashed(FatalErrors.rethrowIfFatal(t));
+      }
       if (++actions == MAX_ACTIONS_PER_SLICE || isSliceOver(startNanos)) {
         return;
       }
@@ -389,13 +402,13 @@ public final class GroupEventLoop {
     for (int left = waiting.size(); left > 0; left--) {
       LoopMember group = waiting.remove();
       group.inbox().clearWaiting();
-      runGuarded(
-          group,
-          () -> {
-            if (group.expire(lastTurnNanos)) {
-              markWaiting(group);
-            }
-          });
+      try {
+        if (group.expire(lastTurnNanos)) {
+          markWaiting(group);
+        }
+      } catch (Throwable t) {
+        group.crashed(FatalErrors.rethrowIfFatal(t));
+      }
     }
   }
 }

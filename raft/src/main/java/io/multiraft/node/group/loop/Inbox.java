@@ -1,5 +1,6 @@
 package io.multiraft.node.group.loop;
 
+import io.multiraft.node.port.shared.MpscQueue;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
@@ -8,62 +9,54 @@ import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
  * Filled from any thread, emptied on the group's event loop. A single object, because a turn
  * touches those of thousands of groups.
  */
-public final class Inbox {
-  private static final AtomicReferenceFieldUpdater<Inbox, Action> ADDED =
-      AtomicReferenceFieldUpdater.newUpdater(Inbox.class, Action.class, "added");
+public final class Inbox extends MpscQueue.Node<Inbox> {
+  private static final AtomicReferenceFieldUpdater<Inbox, GroupAction> ADDED =
+      AtomicReferenceFieldUpdater.newUpdater(Inbox.class, GroupAction.class, "added");
   private static final AtomicIntegerFieldUpdater<Inbox> QUEUED =
       AtomicIntegerFieldUpdater.newUpdater(Inbox.class, "queued");
 
-  private static final class Action {
-    private final Runnable run;
-    private Action next;
-
-    Action(Runnable run) {
-      this.run = run;
-    }
-  }
+  private final LoopMember group;
 
   /** Actions that the loop has not taken yet, the last one first. */
-  private volatile Action added;
+  private volatile GroupAction added;
 
   /** Whether the group is in the loop's queue or being served: 1 or 0. */
   private volatile int queued;
 
   /** Actions that the loop has taken, in their order. */
-  private Action first;
-
-  /** The group after this one in the loop's {@link RunQueue}. */
-  private LoopMember nextQueued;
+  private GroupAction first;
 
   private boolean dirty;
   private boolean waiting;
   private boolean inSlice;
   private long lastTurn;
 
+  public Inbox(LoopMember group) {
+    this.group = group;
+  }
+
+  LoopMember group() {
+    return group;
+  }
+
   /** Adds an action; returns whether the group must be added to the loop's queue. */
-  boolean add(Runnable run) {
-    Action action = new Action(run);
+  boolean add(GroupAction action) {
     do {
       action.next = added;
     } while (!ADDED.compareAndSet(this, action.next, action));
     return queued == 0 && QUEUED.compareAndSet(this, 0, 1);
   }
 
-  /** Links the group to another one in the loop's queue; returns the one that it was linked to. */
-  LoopMember setNextQueued(LoopMember next) {
-    LoopMember was = nextQueued;
-    nextQueued = next;
-    return was;
-  }
-
-  /** Takes all added actions, once there are none left from before. */
-  private void take() {
-    for (Action action = ADDED.getAndSet(this, null); action != null; ) {
-      Action earlier = action.next;
-      action.next = first;
-      first = action;
+  /** Takes all added actions; returns the first of them. */
+  private GroupAction take() {
+    GroupAction reversed = null;
+    for (GroupAction action = ADDED.getAndSet(this, null); action != null; ) {
+      GroupAction earlier = action.next;
+      action.next = reversed;
+      reversed = action;
       action = earlier;
     }
+    return reversed;
   }
 
   /**
@@ -99,16 +92,14 @@ public final class Inbox {
   }
 
   /** Removes and returns the next action, null if there is none. */
-  Runnable poll() {
-    if (first == null) {
-      take();
-    }
-    Action next = first;
+  GroupAction poll() {
+    GroupAction next = first == null && added != null ? take() : first;
     if (next == null) {
       return null;
     }
     first = next.next;
-    return next.run;
+    next.next = null;
+    return next;
   }
 
   /** Begins the group's slice of this turn; returns false if it had one already. */

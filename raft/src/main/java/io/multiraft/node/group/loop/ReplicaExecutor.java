@@ -8,12 +8,14 @@ import java.util.function.Consumer;
 /** Runs actions of a replica on its event loop until the replica stops. Any thread. */
 public final class ReplicaExecutor {
   private final LoopMember group;
+  private final Inbox inbox;
   private final GroupEventLoop loop;
   private boolean stopped;
   private boolean gathered;
 
   public ReplicaExecutor(LoopMember group, GroupEventLoop loop) {
     this.group = group;
+    this.inbox = group.inbox();
     this.loop = loop;
   }
 
@@ -86,6 +88,11 @@ public final class ReplicaExecutor {
             loop.markDirty(group);
           }
         });
+  }
+
+  /** Runs an action, also if the replica has stopped. It asks for Readys by itself. */
+  public void submit(GroupAction action) {
+    loop.execute(inbox, action);
   }
 
   /** On the loop, like {@link #stop}. */

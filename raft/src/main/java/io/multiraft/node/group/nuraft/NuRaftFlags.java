@@ -42,6 +42,11 @@ public final class NuRaftFlags {
     seen |= request.flags() & KEPT;
   }
 
+  /** Whether no request gets any flags. */
+  public boolean isEmpty() {
+    return seen == 0 && !core.hasNuRaftServer();
+  }
+
   /** Adds the flags that the group's NuRaft peers use. */
   RequestFrame applyTo(RequestFrame request) {
     int flags = seen;

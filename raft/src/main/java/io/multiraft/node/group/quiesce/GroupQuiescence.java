@@ -188,9 +188,9 @@ public final class GroupQuiescence {
   }
 
   private PeerLiveness nodeOf(int serverId) {
-    for (Peer other : peers) {
-      if (other.serverId == serverId) {
-        return other.node;
+    for (int i = 0; i < peers.size(); i++) {
+      if (peers.get(i).serverId == serverId) {
+        return peers.get(i).node;
       }
     }
     return null;

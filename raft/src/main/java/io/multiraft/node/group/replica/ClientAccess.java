@@ -9,7 +9,9 @@ import java.util.Optional;
  * request, so the answer is kept until it changes. Any thread.
  */
 public final class ClientAccess {
-  private volatile Optional<ClientRules.KnownGroup> last = Optional.empty();
+  private record Known(GroupSpec spec, boolean accepts, Optional<ClientRules.KnownGroup> group) {}
+
+  private volatile Known last;
 
   ClientAccess() {}
 
@@ -26,14 +28,13 @@ public final class ClientAccess {
   }
 
   /** As {@link #describe}, but makes a new description only after a change. */
+  @SuppressWarnings("ReferenceEquality") // the spec itself is rarely in the processor's caches
   Optional<ClientRules.KnownGroup> get(GroupSpec spec, boolean accepts) {
-    Optional<ClientRules.KnownGroup> known = last;
-    if (known.isEmpty()
-        || !known.get().uid().equals(spec.uid())
-        || known.get().takesClients() != (accepts && !GroupSpec.isClosed(spec.uid()))) {
-      known = Optional.of(describe(spec, accepts));
+    Known known = last;
+    if (known == null || known.spec() != spec || known.accepts() != accepts) {
+      known = new Known(spec, accepts, Optional.of(describe(spec, accepts)));
       last = known;
     }
-    return known;
+    return known.group();
   }
 }

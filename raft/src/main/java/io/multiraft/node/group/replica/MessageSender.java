@@ -1,28 +1,23 @@
 package io.multiraft.node.group.replica;
 
+import io.multiraft.node.group.loop.ReplicaExecutor;
 import io.multiraft.node.group.nuraft.NuRaftLink;
 import io.multiraft.node.group.quiesce.NodeHealth;
 import io.multiraft.node.port.shared.PeerConnections;
-import io.multiraft.node.port.shared.PeerResponse;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.ClusterConfig;
+import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.Outgoing;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.RaftMessage;
-import io.multiraft.node.wire.FrameException;
 import io.multiraft.node.wire.RequestFrame;
-import io.multiraft.node.wire.ResponseFrame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Sends Raft messages to the other members and passes their responses to the core. Holds back
@@ -31,21 +26,29 @@ import java.util.function.LongSupplier;
 final class MessageSender {
   private static final int MAX_KNOWN_SERVERS = 64;
 
-  /** Messages and an action that wait until the Ready {@code afterSequence} is durable. */
+  /**
+   * Messages and an action or null, which wait until the Ready {@code afterSequence} is durable.
+   */
   private record Held(long afterSequence, List<Outgoing> messages, Runnable action) {}
-
-  @SuppressWarnings("UnnecessaryLambda") // shared by all held messages
-  private static final Runnable NOTHING = () -> {};
 
   private final int serverId;
   private final RaftCore core;
   private final PeerConnections peers;
   private final NuRaftLink link;
   private final UnansweredRequests incoming;
-  private final Consumer<BooleanSupplier> onLoop;
+  private final ReplicaExecutor executor;
   private final NodeHealth health;
-  private final LongSupplier nanoTime;
-  private final Queue<Held> held = new ArrayDeque<>();
+
+  /**
+   * The oldest messages that are held, without an action; null if there are none. Mostly they are
+   * the only ones.
+   */
+  private List<Outgoing> firstHeld;
+
+  private long firstHeldSequence;
+
+  /** What is held besides, and after them; null, as nearly always, if there is nothing. */
+  private Queue<Held> held;
 
   /** Of this turn; null, as nearly always, if there are none. */
   private List<Runnable> respondWhenDurable;
@@ -58,27 +61,21 @@ final class MessageSender {
   private long lastPersistSequence;
   private long durableSequence;
 
-  /**
-   * @param onLoop handles a response on the group's event loop unless the replica has stopped; the
-   *     supplier returns whether the core may have a new Ready
-   */
   MessageSender(
       int serverId,
       RaftCore core,
       PeerConnections peers,
       NuRaftLink link,
       UnansweredRequests incoming,
-      Consumer<BooleanSupplier> onLoop,
-      NodeHealth health,
-      LongSupplier nanoTime) {
+      ReplicaExecutor executor,
+      NodeHealth health) {
     this.serverId = serverId;
     this.core = core;
     this.peers = peers;
     this.link = link;
     this.incoming = incoming;
-    this.onLoop = onLoop;
+    this.executor = executor;
     this.health = health;
-    this.nanoTime = nanoTime;
   }
 
   /** Records that the Ready with this sequence has something to persist. */
@@ -130,17 +127,22 @@ final class MessageSender {
     if (message instanceof RaftMessage.QuiesceRequest && !health.isHealthy()) {
       return; // an unhealthy node sends no heartbeats for quiescent groups
     }
-    link.send(
-        peers,
-        peer,
-        MessageFrames.toFrame(serverId, peer.serverId(), message),
-        new ResponseHandler(peer.serverId(), message));
+    if (message instanceof RaftMessage.AppendRequest append && link.flags().isEmpty()) {
+      SentAppend sent = new SentAppend(executor, core, serverId, peer.serverId(), append);
+      peers.send(peer.endpoint(), NodeRef.fromAux(peer.aux()), link.groupId(), sent, sent);
+    } else {
+      link.send(
+          peers,
+          peer,
+          MessageFrames.toFrame(serverId, peer.serverId(), message),
+          new SentMessage<>(executor, core, peer.serverId(), message));
+    }
   }
 
   /** Sends once everything submitted to the log so far is durable. */
   void sendWhenDurable(List<Outgoing> messages) {
     if (!messages.isEmpty()) {
-      whenDurable(messages, NOTHING);
+      whenDurable(messages, null);
     }
   }
 
@@ -151,9 +153,12 @@ final class MessageSender {
 
   private void whenDurable(List<Outgoing> messages, Runnable action) {
     if (lastPersistSequence <= durableSequence) {
-      send(messages);
-      action.run();
+      release(messages, action);
+    } else if (firstHeld == null && held == null && action == null) {
+      firstHeld = messages;
+      firstHeldSequence = lastPersistSequence;
     } else {
+      held = held == null ? new ArrayDeque<>(2) : held;
       held.add(new Held(lastPersistSequence, messages, action));
     }
   }
@@ -184,10 +189,22 @@ final class MessageSender {
   /** Runs the actions that waited for the Readys up to this one. */
   void durable(long sequence) {
     durableSequence = sequence;
-    while (!held.isEmpty() && held.peek().afterSequence() <= sequence) {
+    if (firstHeld != null && firstHeldSequence <= sequence) {
+      List<Outgoing> messages = firstHeld;
+      firstHeld = null;
+      send(messages);
+    }
+    while (held != null && held.peek().afterSequence() <= sequence) {
       Held next = held.remove();
-      send(next.messages());
-      next.action().run();
+      held = held.isEmpty() ? null : held;
+      release(next.messages(), next.action());
+    }
+  }
+
+  private void release(List<Outgoing> messages, Runnable action) {
+    send(messages);
+    if (action != null) {
+      action.run();
     }
   }
 
@@ -205,55 +222,7 @@ final class MessageSender {
 
   /** Discards everything held back. */
   void stop() {
-    held.clear();
-  }
-
-  /** Passes the response of a peer to the core: on the event loop as {@link BooleanSupplier}. */
-  private final class ResponseHandler implements PeerResponse, BooleanSupplier {
-    private final int fromServerId;
-    private final RaftMessage.Request request;
-
-    /** Set before this is handed to the event loop. */
-    private RaftMessage.Response response;
-
-    ResponseHandler(int fromServerId, RaftMessage.Request request) {
-      this.fromServerId = fromServerId;
-      this.request = request;
-    }
-
-    @Override
-    public void onResponse(ResponseFrame frame) {
-      if (frame.isRefusal()) {
-        return; // not from the member itself: neither a rejection nor a sign of life
-      }
-      Optional<RaftMessage.Response> message;
-      try {
-        message = MessageFrames.toMessage(request, frame);
-      } catch (FrameException e) {
-        return; // malformed: the core retries by itself
-      }
-      if (message.isPresent()) {
-        response = message.get();
-        onLoop.accept(this);
-      }
-    }
-
-    /** Returns whether the core may have a new Ready. */
-    @Override
-    public boolean getAsBoolean() {
-      return core.step(fromServerId, response, nanoTime.getAsLong());
-    }
-
-    @Override
-    public void onFailure(boolean surelyNotSent) {
-      if (surelyNotSent) {
-        return; // retried on the next tick; reporting it at once would spin while the peer is down
-      }
-      onLoop.accept(
-          () -> {
-            core.connectionLost(fromServerId, nanoTime.getAsLong());
-            return true;
-          });
-    }
+    firstHeld = null;
+    held = null;
   }
 }

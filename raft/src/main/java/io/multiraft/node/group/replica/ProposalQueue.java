@@ -134,19 +134,22 @@ final class ProposalQueue {
 
   /** Fails commands that have timed out; returns whether any are still pending. */
   boolean expire(long nowNanos) {
-    withoutLeader.removeIf(
-        proposal -> { // not sorted by deadline: some were forwarded before
-          boolean over = isOver(proposal, nowNanos);
-          if (over) {
-            refused.count(RefusedProposals.Cause.NO_LEADER);
-            proposal.fail(Reason.NO_LEADER, "timed out waiting for a leader");
-          }
-          return over;
-        });
+    if (!withoutLeader.isEmpty()) { // not sorted by deadline: some were forwarded before
+      withoutLeader.removeIf(proposal -> expireWithoutLeader(proposal, nowNanos));
+    }
     while (!inLog.isEmpty() && isOver(inLog.peek(), nowNanos)) {
       inLog.remove().fail(Reason.UNKNOWN_OUTCOME, "timed out; the write may still be committed");
     }
     return !isEmpty();
+  }
+
+  private boolean expireWithoutLeader(PendingProposal proposal, long nowNanos) {
+    boolean over = isOver(proposal, nowNanos);
+    if (over) {
+      refused.count(RefusedProposals.Cause.NO_LEADER);
+      proposal.fail(Reason.NO_LEADER, "timed out waiting for a leader");
+    }
+    return over;
   }
 
   private static boolean isOver(PendingProposal proposal, long nowNanos) {

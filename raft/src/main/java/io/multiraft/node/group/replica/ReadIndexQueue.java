@@ -77,6 +77,9 @@ final class ReadIndexQueue {
 
   /** Fails reads that have timed out; returns whether any are still pending. */
   boolean expire(long nowNanos) {
+    if (isEmpty()) {
+      return false;
+    }
     retry.removeIf(read -> isOver(read, nowNanos));
     requested.values().forEach(reads -> reads.removeIf(read -> isOver(read, nowNanos)));
     confirmed.values().forEach(reads -> reads.removeIf(read -> isOver(read, nowNanos)));

@@ -75,7 +75,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   private final TurnReview review;
   private final ReplicaLifecycle lifecycle;
   private final ClientAccess clientAccess = new ClientAccess();
-  private final Inbox inbox = new Inbox();
+  private final Inbox inbox = new Inbox(this);
 
   /**
    * @param snapshot the newest snapshot; the log continues from it
@@ -105,16 +105,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     UnansweredRequests incoming = new UnansweredRequests(serverId, core::appliedIndex);
     executor = new ReplicaExecutor(this, loop);
     status = new ReplicaStatus(spec, serverId, context, this::nodeAnswers);
-    messenger =
-        new MessageSender(
-            serverId,
-            core,
-            peers,
-            link,
-            incoming,
-            executor::handleResponse,
-            nodes.health(),
-            loop::nanoTime);
+    messenger = new MessageSender(serverId, core, peers, link, incoming, executor, nodes.health());
     config = new DurableConfig(core, messenger, this::refreshStatus);
     quiescence = new GroupQuiescence(spec.groupId(), serverId, core, nodes.watched());
     ticker = new RaftTicker(this, core, loop, quiescence);

@@ -1,6 +1,8 @@
 package io.multiraft.node.group.replica;
 
+import io.multiraft.node.group.loop.GroupAction;
 import io.multiraft.node.group.loop.GroupEventLoop;
+import io.multiraft.node.group.loop.Inbox;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.nuraft.NuRaftFlags;
 import io.multiraft.node.port.shared.RaftCaller;
@@ -17,6 +19,7 @@ import java.util.Optional;
  */
 final class ReplicaRequests implements RaftGroupDispatcher.Handler {
   private final ReplicaHandle group;
+  private final Inbox inbox;
   private final GroupEventLoop loop;
   private final long timeoutNanos;
   private final NuRaftFlags nuRaftFlags;
@@ -37,6 +40,7 @@ final class ReplicaRequests implements RaftGroupDispatcher.Handler {
       ClientQueries clientQueries,
       PeerRequests peerRequests) {
     this.group = group;
+    this.inbox = group.inbox();
     this.loop = loop;
     this.timeoutNanos = timeoutNanos;
     this.nuRaftFlags = nuRaftFlags;
@@ -47,7 +51,14 @@ final class ReplicaRequests implements RaftGroupDispatcher.Handler {
 
   @Override
   public void onRequest(RequestFrame request, RaftCaller caller, Responder responder) {
-    loop.execute(group, () -> dispatch(request, caller, responder));
+    loop.execute(
+        inbox,
+        new GroupAction() {
+          @Override
+          protected void run() {
+            dispatch(request, caller, responder);
+          }
+        });
   }
 
   private void dispatch(RequestFrame request, RaftCaller caller, Responder responder) {

@@ -251,10 +251,16 @@ final class ReplicaStatus {
     progressUpdatedNanos = now;
     boolean quiet = core.isQuiescent();
     long committed = core.commitIndex();
-    progress = core.peers().stream().map(peer -> progress(peer, committed, quiet)).toList();
-    List<MemberProgress> without = progress.stream().map(MemberProgress::withoutCounter).toList();
-    if (!without.equals(progressWithoutCounters)) {
-      progressWithoutCounters = without;
+    List<PeerStatus> peers = core.peers();
+    MemberProgress[] with = new MemberProgress[peers.size()];
+    MemberProgress[] without = new MemberProgress[with.length];
+    for (int i = 0; i < with.length; i++) {
+      with[i] = progress(peers.get(i), committed, quiet);
+      without[i] = with[i].withoutCounter();
+    }
+    progress = List.of(with);
+    if (!progressWithoutCounters.equals(List.of(without))) {
+      progressWithoutCounters = List.of(without);
     }
   }
 

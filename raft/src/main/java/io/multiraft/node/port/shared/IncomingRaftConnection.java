@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,9 @@ import org.slf4j.LoggerFactory;
  */
 final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingRaftConnection.class);
+
+  private static final AtomicReferenceFieldUpdater<Slot, ResponseFrame> ANSWER =
+      AtomicReferenceFieldUpdater.newUpdater(Slot.class, ResponseFrame.class, "answer");
 
   private final RaftPeering peering;
   private final RaftFrameDecoder decoder;
@@ -283,9 +287,9 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   }
 
   /** Holds the response to one request until it may be sent. */
-  private final class Slot implements Responder {
+  private final class Slot extends MpscQueue.Node<Slot> implements Responder {
     final boolean anyOrder;
-    private volatile ResponseFrame answer;
+    volatile ResponseFrame answer;
 
     Slot(boolean anyOrder) {
       this.anyOrder = anyOrder;
@@ -293,8 +297,9 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void respond(ResponseFrame response) {
-      answer = response;
-      answers.submit(this);
+      if (ANSWER.compareAndSet(this, null, response)) { // twice in the queue would break it
+        answers.submit(this);
+      }
     }
 
     private void answered() {

@@ -4,27 +4,64 @@ import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.wire.RequestFrame;
 import java.util.Optional;
 
-/**
- * A request to a peer.
- *
- * @param expected the node expected there, empty for a NuRaft server
- * @param groupId the group; only group 0 can have NuRaft servers
- * @param request in its legacy form
- * @param bytes approximate size on the wire
- * @param response receives the result
- */
-record Outbound(
-    Optional<NodeRef> expected,
-    int groupId,
-    RequestFrame request,
-    long bytes,
-    PeerResponse response) {
+/** A request to a peer, from when it is queued until its response arrives. */
+final class Outbound extends MpscQueue.Node<Outbound> {
+  private final Optional<NodeRef> expected;
+  private final int groupId;
+  private final PeerRequest request;
+  private final PeerResponse response;
+  private long sentNanos;
+
+  /**
+   * @param expected the node expected there, empty for a NuRaft server
+   * @param groupId the group; only group 0 can have NuRaft servers
+   * @param response receives the result
+   */
+  Outbound(Optional<NodeRef> expected, int groupId, PeerRequest request, PeerResponse response) {
+    this.expected = expected;
+    this.groupId = groupId;
+    this.request = request;
+    this.response = response;
+  }
+
+  /**
+   * @param request in its legacy form
+   */
   Outbound(Optional<NodeRef> expected, int groupId, RequestFrame request, PeerResponse response) {
-    this(expected, groupId, request, request.headerBytes() + request.bodyBytes(), response);
+    this(expected, groupId, PeerRequest.of(request), response);
+  }
+
+  Optional<NodeRef> expected() {
+    return expected;
+  }
+
+  int groupId() {
+    return groupId;
+  }
+
+  PeerRequest request() {
+    return request;
+  }
+
+  PeerResponse response() {
+    return response;
+  }
+
+  /** Approximate size on the wire. */
+  long bytes() {
+    return request.bytes();
+  }
+
+  void sentAt(long nanos) {
+    sentNanos = nanos;
+  }
+
+  long sentNanos() {
+    return sentNanos;
   }
 
   /** Returns the request in the form for NuRaft servers. */
   Outbound forNuRaftServer(RaftPeering peering) {
-    return new Outbound(expected, groupId, peering.forNuRaftServer(request), response);
+    return new Outbound(expected, groupId, peering.forNuRaftServer(request.legacy()), response);
   }
 }

@@ -62,6 +62,10 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   private Hello peerHello;
   private Optional<Identity.Node> certified = Optional.empty();
   private long lastHeardNanos;
+
+  /** Whether a response was among what is being read; the clock is read once for all of it. */
+  private boolean heard;
+
   private boolean helloDropped;
 
   /** Whether a request that is too large for this peer has been logged. */
@@ -251,6 +255,12 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
       return;
     }
     decoder.markPeerCapable();
+    decoder.offerAppendResponsesTo(
+        (requestId, term, nextIndex, accepted) -> {
+          boolean isCurrent = channel == asked;
+          heard |= isCurrent;
+          return isCurrent && sent.appendAnswered(requestId, term, nextIndex, accepted);
+        });
     ready(hello);
   }
 
@@ -403,7 +413,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
         return;
       }
       ResponseFrame response = (ResponseFrame) message;
-      lastHeardNanos = clock.getAsLong();
+      heard = true;
       if (state == State.HELLO) {
         helloAnswered(response);
         return;
@@ -415,6 +425,14 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
       sent.answered(response);
       if (peerHello == null && state == State.READY) {
         writeWaiting();
+      }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+      if (heard) {
+        heard = false;
+        lastHeardNanos = clock.getAsLong();
       }
     }
 

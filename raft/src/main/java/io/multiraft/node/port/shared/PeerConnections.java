@@ -43,6 +43,16 @@ public final class PeerConnections implements AutoCloseable {
       int groupId,
       RequestFrame request,
       PeerResponse response) {
+    send(endpoint, expected, groupId, PeerRequest.of(request), response);
+  }
+
+  /** The same for a request that has no frame yet. */
+  public void send(
+      String endpoint,
+      Optional<NodeRef> expected,
+      int groupId,
+      PeerRequest request,
+      PeerResponse response) {
     connection(endpoint).send(new Outbound(expected, groupId, request, response));
   }
 

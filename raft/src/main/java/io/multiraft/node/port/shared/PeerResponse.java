@@ -8,6 +8,15 @@ public interface PeerResponse {
   void onResponse(ResponseFrame response);
 
   /**
+   * Offers a response to an append that has no body, in place of its frame.
+   *
+   * @return false to get it by {@link #onResponse}
+   */
+  default boolean onAppendResponse(long term, long nextIndex, boolean accepted) {
+    return false;
+  }
+
+  /**
    * Called if there will be no response.
    *
    * @param surelyNotSent true if the peer cannot have received the request

@@ -7,8 +7,6 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -18,10 +16,10 @@ import java.util.function.Consumer;
  *
  * @param <S> holds a response
  */
-final class ResponseWriter<S> implements Runnable {
+final class ResponseWriter<S extends MpscQueue.Node<S>> implements Runnable {
   private final Channel channel;
   private final Consumer<S> onSubmitted;
-  private final Queue<S> submitted = new ConcurrentLinkedQueue<>();
+  private final MpscQueue<S> submitted = new MpscQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final List<Frame> gathered = new ArrayList<>();
   private boolean batches;
@@ -40,7 +38,7 @@ final class ResponseWriter<S> implements Runnable {
     batches = true;
   }
 
-  /** Submits a response. Any thread. */
+  /** Submits a response, once. Any thread. */
   void submit(S answer) {
     submitted.add(answer);
     if (scheduled.compareAndSet(false, true)) {

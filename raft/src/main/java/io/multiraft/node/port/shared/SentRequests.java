@@ -25,10 +25,8 @@ final class SentRequests {
   /** Netty's map looks at all neighbours of a key that it removes, so ids leave gaps. */
   static final int ID_STEP = 2;
 
-  private record Pending(PeerResponse response, long sentNanos) {}
-
-  private final LongObjectMap<Pending> byRequestId = new LongObjectHashMap<>();
-  private final Queue<Pending> inOrder = new ArrayDeque<>();
+  private final LongObjectMap<Outbound> byRequestId = new LongObjectHashMap<>();
+  private final Queue<Outbound> inOrder = new ArrayDeque<>();
   private final List<Frame> gathered = new ArrayList<>();
   private long lastRequestId;
 
@@ -37,23 +35,25 @@ final class SentRequests {
    * server.
    */
   void write(Channel channel, Hello hello, Outbound outbound, long nowNanos) {
-    RequestFrame request = outbound.request();
+    long requestId = lastRequestId + ID_STEP;
+    RequestFrame frame =
+        hello == null
+            ? outbound.request().legacy()
+            : outbound.request().extended(outbound.groupId(), requestId);
     if (hello == null
-        ? request.type().isMultiraftOnly()
-        : !hello.can(requiredCapability(request.type()))) {
+        ? frame.type().isMultiraftOnly()
+        : !hello.can(requiredCapability(frame.type()))) {
       outbound.response().onFailure(true);
       return;
     }
-    Pending pending = new Pending(outbound.response(), nowNanos);
+    outbound.sentAt(nowNanos);
     if (hello == null) {
-      inOrder.add(pending);
-      channel.write(request, channel.voidPromise());
+      inOrder.add(outbound);
+      channel.write(frame, channel.voidPromise());
       return;
     }
-    lastRequestId += ID_STEP;
-    long requestId = lastRequestId;
-    byRequestId.put(requestId, pending);
-    RequestFrame frame = request.extended(outbound.groupId(), requestId);
+    lastRequestId = requestId;
+    byRequestId.put(requestId, outbound);
     if (!hello.can(Hello.CAPABILITY_BATCHES) || !FrameBatch.fits(frame)) {
       channel.write(frame, channel.voidPromise());
       return;
@@ -93,17 +93,27 @@ final class SentRequests {
 
   /** Passes a response to its request. */
   void answered(ResponseFrame response) {
-    Pending pending =
+    Outbound pending =
         response.hasRequestId() ? byRequestId.remove(response.requestId()) : inOrder.poll();
     if (pending != null) {
       pending.response().onResponse(response);
     }
   }
 
+  /** Offers the response to an append to its request; returns false if that wants the frame. */
+  boolean appendAnswered(long requestId, long term, long nextIndex, boolean accepted) {
+    Outbound pending = byRequestId.get(requestId);
+    if (pending == null || !pending.response().onAppendResponse(term, nextIndex, accepted)) {
+      return false;
+    }
+    byRequestId.remove(requestId);
+    return true;
+  }
+
   /** Fails requests sent before {@code nanos}. */
   void expire(long nanos) {
     List<Long> old = new ArrayList<>(0);
-    for (PrimitiveEntry<Pending> sent : byRequestId.entries()) {
+    for (PrimitiveEntry<Outbound> sent : byRequestId.entries()) {
       if (sent.value().sentNanos() - nanos <= 0) {
         old.add(sent.key());
       }
@@ -114,7 +124,7 @@ final class SentRequests {
 
   /** Fails all requests because the connection closed. */
   void fail() {
-    List<Pending> lost = new ArrayList<>(new TreeMap<>(byRequestId).values());
+    List<Outbound> lost = new ArrayList<>(new TreeMap<>(byRequestId).values());
     lost.addAll(inOrder);
     byRequestId.clear();
     inOrder.clear();

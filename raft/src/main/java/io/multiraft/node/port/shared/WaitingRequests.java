@@ -1,7 +1,5 @@
 package io.multiraft.node.port.shared;
 
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -10,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * event loop.
  */
 final class WaitingRequests {
-  private final Queue<Outbound> bodiless = new ConcurrentLinkedQueue<>();
-  private final Queue<Outbound> others = new ConcurrentLinkedQueue<>();
+  private final MpscQueue<Outbound> bodiless = new MpscQueue<>();
+  private final MpscQueue<Outbound> others = new MpscQueue<>();
   private final AtomicLong bytes = new AtomicLong();
   private final long maxBytes;
 

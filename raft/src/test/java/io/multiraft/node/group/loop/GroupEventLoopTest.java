@@ -48,7 +48,7 @@ public class GroupEventLoopTest {
 
   /** A member that persists nothing. */
   public static class Member implements LoopMember {
-    final Inbox inbox = new Inbox();
+    final Inbox inbox = new Inbox(this);
     final AtomicInteger collected = new AtomicInteger();
     volatile Throwable crash;
 

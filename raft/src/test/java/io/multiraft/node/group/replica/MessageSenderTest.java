@@ -18,7 +18,7 @@ class MessageSenderTest {
   private final UnansweredRequests incoming = new UnansweredRequests(1, () -> 42);
   // Responses need neither the core nor a connection.
   private final MessageSender messenger =
-      new MessageSender(1, null, null, null, incoming, null, null, System::nanoTime);
+      new MessageSender(1, null, null, null, incoming, null, null);
 
   /** A vote request arrives; the core's answer to it, recognized by its term. */
   private List<Outgoing> answerOfTerm(long term) {
@@ -81,5 +81,18 @@ class MessageSenderTest {
     messenger.stop();
     messenger.durable(1);
     assertThat(answered).isEmpty();
+  }
+
+  @Test
+  void keepsOrderOfHeldResponsesAndActions() {
+    messenger.persisting(1);
+    messenger.sendWhenDurable(answerOfTerm(5));
+    messenger.persisting(2);
+    messenger.whenDurable(() -> answered.add(0L));
+    messenger.durable(1);
+    messenger.sendWhenDurable(answerOfTerm(6));
+    assertThat(answered).containsExactly(5L);
+    messenger.durable(2);
+    assertThat(answered).containsExactly(5L, 0L, 6L);
   }
 }

@@ -3,15 +3,19 @@ package io.multiraft.node.port.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.port.tls.Identity;
+import io.multiraft.node.wire.FrameLimits;
 import io.multiraft.node.wire.MessageType;
+import io.multiraft.node.wire.RaftFrameDecoder;
 import io.multiraft.node.wire.RaftFrameEncoder;
 import io.multiraft.node.wire.RequestFrame;
+import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class IncomingRaftConnectionTest {
   private final RaftGroupDispatcher dispatcher =
@@ -31,7 +35,28 @@ class IncomingRaftConnectionTest {
     assertThat(heard).hasSize(1);
   }
 
+  /** Twice in the queue of responses, it would keep the event loop busy for ever. */
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void ignoresSecondResponse() {
+    dispatcher.register(
+        7,
+        (request, caller, responder) -> {
+          responder.respond(ResponseFrame.to(request, 1, 5, 0, true));
+          responder.respond(ResponseFrame.to(request, 1, 6, 0, true));
+        });
+    EmbeddedChannel client = new EmbeddedChannel(RaftFrameDecoder.ofResponses(FrameLimits.DEFAULT));
+    client.writeInbound(ping(new Identity.Node(2)).outboundMessages().toArray());
+    assertThat(client.inboundMessages())
+        .singleElement()
+        .returns(5L, frame -> ((ResponseFrame) frame).term());
+  }
+
   private boolean isAnswered(Identity identity) {
+    return ping(identity).readOutbound() != null;
+  }
+
+  private EmbeddedChannel ping(Identity identity) {
     EmbeddedChannel connection = new EmbeddedChannel();
     IncomingRaftConnection.install(connection.pipeline(), peering, identity);
     EmbeddedChannel encoder = new EmbeddedChannel(new RaftFrameEncoder(1 << 20));
@@ -40,6 +65,6 @@ class IncomingRaftConnectionTest {
     ByteBuf ping = encoder.readOutbound();
     connection.writeInbound(ping);
     connection.runPendingTasks();
-    return connection.readOutbound() != null;
+    return connection;
   }
 }

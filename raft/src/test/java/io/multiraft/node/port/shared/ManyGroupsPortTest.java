@@ -147,6 +147,44 @@ class ManyGroupsPortTest {
     assertThat(outcomes).containsExactly("0 not sent");
   }
 
+  @Test
+  void passesResponseToAppendOnceToRequestThatTakesIt() {
+    SentRequests sent = new SentRequests();
+    PeerResponse taking =
+        new PeerResponse() {
+          @Override
+          public boolean onAppendResponse(long term, long nextIndex, boolean accepted) {
+            return outcomes.add(term + " " + nextIndex + " " + accepted);
+          }
+
+          @Override
+          public void onResponse(ResponseFrame frame) {
+            outcomes.add("frame");
+          }
+
+          @Override
+          public void onFailure(boolean surelyNotSent) {
+            outcomes.add("failure");
+          }
+        };
+    sent.write(
+        channel, CAPABLE, new Outbound(Optional.of(PEER), 1, heartbeat(1).request(), taking), 0);
+    sent.write(channel, CAPABLE, heartbeat(2), 0);
+    assertThat(sent.appendAnswered(SentRequests.ID_STEP, 3, 43, true)).isTrue();
+    assertThat(sent.appendAnswered(SentRequests.ID_STEP, 3, 43, true)).isFalse();
+    assertThat(sent.appendAnswered(2 * SentRequests.ID_STEP, 3, 43, true)).isFalse();
+    sent.fail();
+    assertThat(outcomes).containsExactly("3 43 true", "2 lost");
+  }
+
+  private static final class Answer extends MpscQueue.Node<Answer> {
+    final ResponseFrame frame;
+
+    Answer(ResponseFrame frame) {
+      this.frame = frame;
+    }
+  }
+
   private ResponseFrame answer(int groupId) {
     return ResponseFrame.to(
         heartbeat(groupId).request().extended(groupId, groupId), 2, 3, 43, true);
@@ -155,13 +193,15 @@ class ManyGroupsPortTest {
   @Test
   void batchesResponses() {
     List<ResponseFrame> taken = new ArrayList<>();
-    ResponseWriter<ResponseFrame> answers = newAnswers(taken);
+    ResponseWriter<Answer> answers = newAnswers(taken);
     answers.enableBatches();
-    answers.submit(answer(1));
-    answers.submit(answer(2));
+    answers.submit(new Answer(answer(1)));
+    answers.submit(new Answer(answer(2)));
     answers.submit(
-        ResponseFrame.refusal(heartbeat(3).request().extended(3, 3), ResultCode.UNKNOWN_GROUP));
-    answers.submit(answer(4));
+        new Answer(
+            ResponseFrame.refusal(
+                heartbeat(3).request().extended(3, 3), ResultCode.UNKNOWN_GROUP)));
+    answers.submit(new Answer(answer(4)));
     assertThat(taken).as("not before the turn").isEmpty();
     channel.runPendingTasks();
     assertThat(taken).hasSize(4);
@@ -170,21 +210,21 @@ class ManyGroupsPortTest {
 
   @Test
   void doesNotBatchResponsesForPeerWithoutSupport() {
-    ResponseWriter<ResponseFrame> answers = newAnswers(new ArrayList<>());
-    answers.submit(answer(1));
-    answers.submit(answer(2));
+    ResponseWriter<Answer> answers = newAnswers(new ArrayList<>());
+    answers.submit(new Answer(answer(1)));
+    answers.submit(new Answer(answer(2)));
     channel.runPendingTasks();
     assertThat(written()).containsExactly("1", "2");
   }
 
-  private ResponseWriter<ResponseFrame> newAnswers(List<ResponseFrame> taken) {
-    AtomicReference<ResponseWriter<ResponseFrame>> answers = new AtomicReference<>();
+  private ResponseWriter<Answer> newAnswers(List<ResponseFrame> taken) {
+    AtomicReference<ResponseWriter<Answer>> answers = new AtomicReference<>();
     answers.set(
         new ResponseWriter<>(
             channel,
-            frame -> {
-              taken.add(frame);
-              answers.get().write(frame);
+            answer -> {
+              taken.add(answer.frame);
+              answers.get().write(answer.frame);
             }));
     return answers.get();
   }

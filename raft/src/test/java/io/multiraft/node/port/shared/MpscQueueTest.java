@@ -1,8 +1,7 @@
-package io.multiraft.node.group.loop;
+package io.multiraft.node.port.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.multiraft.node.group.loop.GroupEventLoopTest.Member;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,14 +9,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class RunQueueTest {
-  private final RunQueue queue = new RunQueue();
+class MpscQueueTest {
+  private static final class Element extends MpscQueue.Node<Element> {}
+
+  private final MpscQueue<Element> queue = new MpscQueue<>();
 
   @Test
-  void groupThatIsAddedAgainWaitsForTheOthers() {
-    Member a = new Member();
-    Member b = new Member();
-    Member c = new Member();
+  void elementThatIsAddedAgainWaitsForTheOthers() {
+    Element a = new Element();
+    Element b = new Element();
+    Element c = new Element();
     queue.add(a);
     queue.add(b);
     assertThat(queue.poll()).isSameAs(a);
@@ -32,13 +33,13 @@ class RunQueueTest {
 
   @Test
   void keepsTheOrderOfEachThread() {
-    List<Member> left = Stream.generate(Member::new).limit(50_000).toList();
-    List<Member> right = Stream.generate(Member::new).limit(50_000).toList();
+    List<Element> left = Stream.generate(Element::new).limit(50_000).toList();
+    List<Element> right = Stream.generate(Element::new).limit(50_000).toList();
     CompletableFuture<Void> adding = CompletableFuture.allOf(add(left), add(right));
 
-    List<LoopMember> polled = new ArrayList<>();
+    List<Element> polled = new ArrayList<>();
     while (!adding.isDone() || !queue.isEmpty()) {
-      LoopMember next = queue.poll();
+      Element next = queue.poll();
       if (next != null) {
         polled.add(next);
       }
@@ -49,8 +50,8 @@ class RunQueueTest {
     assertThat(polled.stream().filter(new HashSet<>(right)::contains).toList()).isEqualTo(right);
   }
 
-  private CompletableFuture<Void> add(List<Member> groups) {
+  private CompletableFuture<Void> add(List<Element> elements) {
     return CompletableFuture.runAsync(
-        () -> groups.forEach(queue::add), task -> new Thread(task).start());
+        () -> elements.forEach(queue::add), task -> new Thread(task).start());
   }
 }

@@ -1,0 +1,46 @@
+package io.multiraft.node.port.shared;
+
+import io.multiraft.node.wire.RequestFrame;
+
+/**
+ * A request that waits for its connection. The connection asks for the frame when it knows the
+ * peer's form and the request id, on its own event loop.
+ */
+public interface PeerRequest {
+  /** Bytes of the frame in its legacy form. */
+  long bytes();
+
+  /** Whether the frame has a body. */
+  boolean hasBody();
+
+  /** Returns the frame for a NuRaft server. */
+  RequestFrame legacy();
+
+  /** Returns the frame for a Multiraft node. */
+  RequestFrame extended(int groupId, long requestId);
+
+  /** Returns the request for a frame in its legacy form. */
+  static PeerRequest of(RequestFrame frame) {
+    return new PeerRequest() {
+      @Override
+      public long bytes() {
+        return frame.headerBytes() + frame.bodyBytes();
+      }
+
+      @Override
+      public boolean hasBody() {
+        return frame.hasBody();
+      }
+
+      @Override
+      public RequestFrame legacy() {
+        return frame;
+      }
+
+      @Override
+      public RequestFrame extended(int groupId, long requestId) {
+        return frame.extended(groupId, requestId);
+      }
+    };
+  }
+}
