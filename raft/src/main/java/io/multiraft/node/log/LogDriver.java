@@ -32,8 +32,8 @@ public interface LogDriver {
   void workAvailable();
 
   /**
-   * Runs slow work that no batch waits for, in the order of the calls. Called by a step. The task
-   * never throws.
+   * Runs slow work that no batch waits for. Called by a step, once the task before has done its
+   * work. The task never throws.
    */
   void runInBackground(Runnable task);
 

@@ -1,24 +1,15 @@
 package io.multiraft.node.log;
 
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 
 /** The thread that writes a node's log, and another while there is work in the background. */
 final class LogThread implements LogDriver {
-  private static final int IDLE_SECONDS = 10;
-
   private final ThreadFactory factory;
-  private final ExecutorService background;
   private Thread thread;
+  private volatile Thread background;
 
   LogThread(ThreadFactory factory) {
     this.factory = factory;
-    background =
-        new ThreadPoolExecutor(
-            0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
   }
 
   @Override
@@ -42,17 +33,25 @@ final class LogThread implements LogDriver {
 
   @Override
   public void runInBackground(Runnable task) {
-    background.execute(task);
+    Thread next = factory.newThread(task);
+    next.setName(next.getName() + "-background");
+    next.start();
+    background = next;
   }
 
   @Override
   public void awaitStopped() {
+    join(thread);
+    if (background != null) {
+      join(background);
+    }
+  }
+
+  private static void join(Thread other) {
     boolean interrupted = false;
-    while (!background.isTerminated() && Thread.currentThread() != thread) {
+    while (other.isAlive() && Thread.currentThread() != other) {
       try {
-        thread.join();
-        background.shutdown();
-        background.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        other.join();
       } catch (InterruptedException e) {
         interrupted = true;
       }

@@ -29,6 +29,10 @@ final class LogWriter implements LogDriver.Steps {
   private static final Submission STOP =
       new Submission(new Batch(Runnable::run), EncodedBatch.EMPTY);
 
+  /** Begins a round without anything to write. */
+  private static final Submission WAKE =
+      new Submission(new Batch(Runnable::run), EncodedBatch.EMPTY);
+
   private final SegmentWriter segments;
   private final LogState state;
   private final SegmentPurger purger;
@@ -153,12 +157,22 @@ final class LogWriter implements LogDriver.Steps {
           if (stopping) {
             writeCleanEnd();
           } else {
-            purger.afterSync();
+            purger.afterSync(this::runInBackground);
             if (purger.hasWork()) {
               driver.workAvailable();
             }
           }
           roundInProgress = false;
+        });
+  }
+
+  /** Another round follows the task, in which the purger goes on or reports a failure. */
+  private void runInBackground(Runnable task) {
+    driver.runInBackground(
+        () -> {
+          task.run();
+          submitted.add(WAKE);
+          driver.workAvailable();
         });
   }
 
@@ -203,7 +217,7 @@ final class LogWriter implements LogDriver.Steps {
   private void write(Submission submission) throws IOException {
     if (submission.equals(STOP)) {
       stopping = true;
-    } else if (!stopping) {
+    } else if (!stopping && !submission.equals(WAKE)) {
       indexRecoveredSegments();
       if (!segments.fits(submission.body())) {
         syncAndComplete();

@@ -29,7 +29,6 @@ final class SegmentPurger {
   private final Segments segments;
   private final LogState state;
   private final long maxLogBytes;
-  private final Executor background;
   private final List<Segment> inOrder;
 
   private Consumer<PinnedSegment> onPinnedSegment = pinned -> {};
@@ -48,14 +47,12 @@ final class SegmentPurger {
   /** The oldest segment was found pinned when this many releases had happened; -1: not checked. */
   private long pinnedAtReleases = -1;
 
-  /** Of a deletion in the background. */
-  private volatile Throwable failure;
+  /** While a file is being deleted, the next one is not purged. */
+  private volatile boolean deleting;
 
-  /**
-   * @param background deletes files, which takes many times as long as a sync
-   */
-  SegmentPurger(Segments segments, LogState state, long maxLogBytes, Executor background) {
-    this.background = background;
+  private volatile Throwable deletionFailure;
+
+  SegmentPurger(Segments segments, LogState state, long maxLogBytes) {
     this.segments = segments;
     this.state = state;
     this.maxLogBytes = maxLogBytes;
@@ -81,11 +78,14 @@ final class SegmentPurger {
 
   /** Whether there is something to write or delete even if nobody submits anything. */
   boolean hasWork() {
-    return pinnedAtReleases != state.releases() && inOrder.size() > 1;
+    return !deleting && pinnedAtReleases != state.releases() && inOrder.size() > 1;
   }
 
   /** What to write with the next sync so that the oldest segment can be deleted; may be empty. */
   List<StagedWrite> nextRecords() {
+    if (deleting) {
+      return List.of();
+    }
     pinnedAtReleases = state.releases();
     if (inOrder.size() < 2 || isPinned(oldest())) {
       return List.of();
@@ -115,33 +115,33 @@ final class SegmentPurger {
   }
 
   /**
-   * Everything written so far is durable: starts to delete the oldest segment if its purge is
-   * recorded.
+   * Everything written so far is durable: deletes the oldest segment if its purge is recorded.
    *
-   * @throws IOException if a deletion has failed
+   * @param background runs the deletion, which takes many times as long as a sync
+   * @throws IOException if the deletion before has failed
    */
-  void afterSync() throws IOException {
-    if (inOrder.size() >= 2 && state.purged().firstSequence() > oldest().header().sequence()) {
-      Segment purged = inOrder.remove(0);
-      segments.remove(purged);
-      state.removeSegment(purged.header().baseOffset());
-      long firstKept = oldest().header().sequence();
-      background.execute(() -> deleteBefore(firstKept));
-      pinnedAtReleases = -1;
+  void afterSync(Executor background) throws IOException {
+    if (deletionFailure != null) {
+      throw new IOException("cannot delete an old segment: " + deletionFailure, deletionFailure);
     }
-    if (failure != null) {
-      throw new IOException("cannot delete an old segment: " + failure, failure);
+    if (inOrder.size() < 2 || state.purged().firstSequence() <= oldest().header().sequence()) {
+      return;
     }
+    Segment purged = inOrder.remove(0);
+    segments.remove(purged);
+    state.removeSegment(purged.header().baseOffset());
+    pinnedAtReleases = -1;
+    deleting = true;
+    long firstKept = oldest().header().sequence();
+    background.execute(() -> deleteBefore(firstKept));
   }
 
-  /** Not after a failure: the files that follow would be deleted with a gap before them. */
   private void deleteBefore(long sequence) {
     try {
-      if (failure == null) {
-        segments.deleteBefore(sequence);
-      }
+      segments.deleteBefore(sequence);
+      deleting = false;
     } catch (Throwable t) {
-      failure = t;
+      deletionFailure = t;
     }
   }
 

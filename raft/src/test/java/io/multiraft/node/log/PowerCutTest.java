@@ -29,7 +29,7 @@ class PowerCutTest {
   private static final int ROUNDS = 10;
   private static final int LIVES = 2;
   private static final int MAX_LATER_CUT = 60;
-  private static final int UNDELETED_SEGMENTS = 2;
+  private static final int SYNCS_DURING_DELETION = 2;
 
   private UUID incarnation;
   private long lastBoot;
@@ -134,7 +134,7 @@ class PowerCutTest {
   private Run run(SimulatedFiles files, SplittableRandom random, Workload.State before, String what)
       throws Exception {
     AtomicReference<Workload> workload = new AtomicReference<>();
-    SteppedDriver driver = new SteppedDriver(UNDELETED_SEGMENTS);
+    SteppedDriver driver = new SteppedDriver(SYNCS_DURING_DELETION);
     try {
       NodeIdentity identity = identity(files, what);
       try (NodeLog log =

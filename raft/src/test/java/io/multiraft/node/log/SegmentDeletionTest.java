@@ -12,9 +12,11 @@ import io.multiraft.node.log.record.LifecycleRecord;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,46 +32,57 @@ class SegmentDeletionTest {
   private final CompletableFuture<Boolean> succeeds = new CompletableFuture<>();
 
   private final CompletableFuture<Throwable> fatal = new CompletableFuture<>();
+
+  /** The writer's is the first. */
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
+
   @TempDir private Path directory;
 
   @Test
-  void writesGoOnAndCloseWaits() throws Exception {
+  void writesGoOnAndOtherSegmentsFollow() throws Exception {
     try (NodeIdentity identity = NodeIdentity.open(DISK, directory, 1);
         NodeLog log = open(identity)) {
       freeSegments(log);
       submit(log, new Batch(Runnable::run).add(log.create(NodeLogTest.created(2, 1))));
-      await().atMost(PATIENCE_SECONDS, SECONDS).until(() -> log.metrics().segments() == 1);
       assertThat(segments()).hasSizeGreaterThan(3);
-
-      Thread closing = new Thread(log::close);
-      closing.start();
-      await()
-          .atMost(PATIENCE_SECONDS, SECONDS)
-          .until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+      assertThat(log.metrics().segments()).as("one is deleted at a time").isGreaterThan(2);
       succeeds.complete(true);
-      closing.join();
-      assertThat(segments()).hasSize(1);
+      await().atMost(PATIENCE_SECONDS, SECONDS).until(() -> segments().size() == 1);
       assertThat(fatal).isNotDone();
     }
   }
 
+  /** The next node in this process may use the same directory. */
   @Test
-  void failureStopsTheLogAndLeavesNoGap() throws Exception {
+  void closeWaitsForTheDeletion() throws Exception {
+    try (NodeIdentity identity = NodeIdentity.open(DISK, directory, 1)) {
+      NodeLog log = open(identity);
+      freeSegments(log);
+      String first = segments().get(0);
+      CompletableFuture<Boolean> deletedAtClose =
+          CompletableFuture.supplyAsync(
+              () -> {
+                log.close();
+                return Files.notExists(directory.resolve(SegmentName.DIRECTORY).resolve(first));
+              },
+              task -> new Thread(task).start());
+      threads.get(0).join();
+      succeeds.complete(true);
+      assertThat(deletedAtClose.get(PATIENCE_SECONDS, SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  void failureStopsAnIdleLogAndLeavesNoGap() throws Exception {
     List<String> before;
     try (NodeIdentity identity = NodeIdentity.open(DISK, directory, 1);
         NodeLog log = open(identity)) {
       freeSegments(log);
       before = segments();
       succeeds.complete(false);
-      await()
-          .atMost(PATIENCE_SECONDS, SECONDS)
-          .until(
-              () -> {
-                log.submit(new Batch(Runnable::run));
-                return fatal.isDone();
-              });
+      assertThat(fatal.get(PATIENCE_SECONDS, SECONDS))
+          .hasMessageContainingAll("cannot delete an old segment: ", "read-only");
     }
-    assertThat(fatal.get()).hasMessageContainingAll("cannot delete an old segment: ", "read-only");
     assertThat(segments()).containsAll(before);
   }
 
@@ -113,7 +126,15 @@ class SegmentDeletionTest {
                   }
                 });
     NodeLogConfig config = new NodeLogConfig(identity, 4096, 1 << 20, 100, 100, 1 << 20, 0);
-    return NodeLog.open(files, directory, config, fatal::complete);
+    LogDriver driver =
+        LogDriver.thread(
+            task -> {
+              Thread thread = new Thread(task);
+              thread.setDaemon(true);
+              threads.add(thread);
+              return thread;
+            });
+    return NodeLog.open(files, directory, config, driver, fatal::complete);
   }
 
   private void beforeDeletion() throws Exception {

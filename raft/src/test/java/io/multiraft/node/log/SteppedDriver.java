@@ -1,29 +1,33 @@
 package io.multiraft.node.log;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
-
 /** Runs the steps of a log's writer when the test calls {@link #step}. */
 final class SteppedDriver implements LogDriver {
-  private final Queue<Runnable> background = new ArrayDeque<>();
-  private final int maxWaitingTasks;
+  private final int backgroundSteps;
   private Steps steps;
   private boolean available;
+  private Runnable background;
+  private int stepsLeft;
 
   SteppedDriver() {
     this(0);
   }
 
-  /** Lets the work in the background fall behind by so many tasks. */
-  SteppedDriver(int maxWaitingTasks) {
-    this.maxWaitingTasks = maxWaitingTasks;
+  /** Work in the background takes so many steps. */
+  SteppedDriver(int backgroundSteps) {
+    this.backgroundSteps = backgroundSteps;
   }
 
   @Override
   public void runInBackground(Runnable task) {
-    background.add(task);
-    if (background.size() > maxWaitingTasks) {
-      background.remove().run();
+    background = task;
+    stepsLeft = backgroundSteps;
+  }
+
+  private void finishBackground() {
+    Runnable task = background;
+    background = null;
+    if (task != null) {
+      task.run();
     }
   }
 
@@ -46,6 +50,9 @@ final class SteppedDriver implements LogDriver {
     available = false;
     steps.write();
     steps.sync();
+    if (stepsLeft-- == 0) {
+      finishBackground();
+    }
     return true;
   }
 
@@ -54,9 +61,7 @@ final class SteppedDriver implements LogDriver {
     while (step()) {
       continue;
     }
-    while (!background.isEmpty()) {
-      background.remove().run();
-    }
+    finishBackground();
   }
 
   @Override
