@@ -274,7 +274,7 @@ class NuRaftMessagesTest {
     assertThat(settle()).as("a leader spoke to it").isNotEmpty();
   }
 
-  /** The requests with entries to server 1. */
+  /** The requests with entries. */
   private static List<AppendRequest> appends(List<RaftMessage> said) {
     return said.stream()
         .filter(AppendRequest.class::isInstance)
@@ -283,16 +283,44 @@ class NuRaftMessagesTest {
         .toList();
   }
 
+  /** The server accepts the last request with entries, and names its limit for the next ones. */
+  private List<AppendRequest> accept(int serverId, long nextBatchBytes) {
+    AppendRequest last = sent.get(sent.size() - 1);
+    long next = last.prevLogIndex() + last.entries().size() + 1;
+    return appends(
+        ask(
+            serverId,
+            new AppendResponse(
+                last.correlation(), core.term(), true, next, Advice.NONE, nextBatchBytes)));
+  }
+
   @Test
   void sendsOnlyHeartbeatsToBusyNuRaftFollower() {
     lead();
-    ask(1, new AppendResponse(0, core.term(), true, 4, Advice.NONE, -1));
+    accept(1, -1);
     core.propose(List.of(command(0), command(0)), now);
-    assertThat(appends(settle())).noneMatch(append -> append.prevLogIndex() == 3);
-    ask(1, new AppendResponse(0, core.term(), true, 4, Advice.NONE, 1));
-    assertThat(sent.get(sent.size() - 1).entries())
+    assertThat(appends(settle())).isEmpty();
+    assertThat(accept(1, 1))
         .as("as many bytes as it wants by now")
-        .hasSize(1);
+        .extracting(append -> append.entries().size())
+        .containsExactly(1, 1);
+  }
+
+  @Test
+  void followersGetTheSameRequestUnlessOneLimitsItsSize() {
+    lead();
+    accept(1, 0);
+    accept(3, 0);
+    core.propose(List.of(command(0), command(0)), now);
+    List<AppendRequest> both = appends(settle());
+    assertThat(both).hasSize(2);
+    assertThat(both.get(1)).isSameAs(both.get(0));
+
+    accept(3, 1);
+    core.propose(List.of(command(0), command(0)), now);
+    assertThat(appends(settle()))
+        .extracting(append -> append.entries().size())
+        .containsExactly(2, 1, 1);
   }
 
   @Test
