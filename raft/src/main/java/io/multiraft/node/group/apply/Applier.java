@@ -326,22 +326,21 @@ public final class Applier {
     run(
         pools.apply(),
         () -> batches.apply(to, last, commands),
-        done -> {
-          batches.adjustSize(commands.size(), done.nanos());
-          applied(slice, commands, done.results());
-          done.window().ifPresent(outcome::hashed);
+        results -> {
+          batches.adjustSize(commands.size());
+          batchApplied(slice, commands, results);
         });
   }
 
   /** Applies a quick batch at once; returns false if a worker has to apply it. */
   private boolean applyIfQuick(
       StateMachineRef to, List<LogEntry> slice, List<CommittedEntry> commands) {
-    BatchApplier.Applied done;
+    List<byte[]> results;
     try {
       if (!quick.allow(to, commands)) {
         return false;
       }
-      done = batches.apply(to, applied.index() + slice.size(), commands);
+      results = batches.apply(to, applied.index() + slice.size(), commands);
     } catch (Throwable t) {
       Throwable cause = FatalErrors.rethrowIfFatal(t);
       busy = true;
@@ -349,15 +348,21 @@ public final class Applier {
       return true;
     }
     applyingSinceNanos = 0;
-    quick.took(done.nanos());
-    applied(slice, commands, done.results());
-    if (done.window().isPresent()) {
-      outcome.hashed(done.window().get());
-    }
+    quick.took(batches.lastNanos());
+    batchApplied(slice, commands, results);
     if (applied.index() < commitIndex) {
       loop.accept(this::next); // after other groups
     }
     return true;
+  }
+
+  private void batchApplied(
+      List<LogEntry> slice, List<CommittedEntry> commands, List<byte[]> results) {
+    WindowHash window = batches.lastWindow(); // first: the outcome may start the next batch
+    applied(slice, commands, results);
+    if (window != null) {
+      outcome.hashed(window);
+    }
   }
 
   private void applied(List<LogEntry> slice, List<CommittedEntry> commands, List<byte[]> results) {

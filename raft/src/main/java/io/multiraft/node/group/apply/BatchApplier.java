@@ -7,7 +7,6 @@ import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,13 +17,15 @@ import java.util.function.LongSupplier;
 final class BatchApplier {
   private static final long MAX_BYTES = 1 << 20;
 
-  /** Result of applying a batch. */
-  record Applied(List<byte[]> results, Optional<WindowHash> window, long nanos) {}
-
   private final RaftLog log;
   private final StateHasher hash;
   private final LongSupplier nanoTime;
   private final ApplyBatchSize size = new ApplyBatchSize();
+
+  /** The window that the last batch ended; null if none. */
+  private WindowHash window;
+
+  private long lastNanos;
 
   BatchApplier(RaftLog log, StateHasher hash, LongSupplier nanoTime) {
     this.log = log;
@@ -38,9 +39,19 @@ final class BatchApplier {
     return log.entries(first, last, MAX_BYTES, size.entries());
   }
 
-  /** Adapts the size of the next batches to how long a worker took for this one. */
-  void adjustSize(int commands, long nanos) {
-    size.adjust(commands, nanos);
+  /** Adapts the size of the next batches to how long a worker took for the last one. */
+  void adjustSize(int commands) {
+    size.adjust(commands, lastNanos);
+  }
+
+  /** How long the last batch took. */
+  long lastNanos() {
+    return lastNanos;
+  }
+
+  /** The hash of the window that the last batch ended; null if there is none. */
+  WindowHash lastWindow() {
+    return window;
   }
 
   /** Returns the commands among the entries. */
@@ -67,8 +78,9 @@ final class BatchApplier {
    * Applies the commands of a batch. On a worker or the event loop, one batch at a time.
    *
    * @param lastIndex where the batch ends
+   * @return their results
    */
-  Applied apply(StateMachineRef ref, long lastIndex, List<CommittedEntry> commands) {
+  List<byte[]> apply(StateMachineRef ref, long lastIndex, List<CommittedEntry> commands) {
     StateMachine to = ref.machine();
     long began = nanoTime.getAsLong();
     List<byte[]> results = commands.isEmpty() ? List.of() : to.apply(commands);
@@ -83,8 +95,9 @@ final class BatchApplier {
     if (ref.disk().isPresent()) {
       ref.disk().get().applied(commands);
     }
-    Optional<WindowHash> window = hash.applied(lastIndex, commands, results, to);
-    return new Applied(results, window, nanoTime.getAsLong() - began);
+    window = hash.applied(lastIndex, commands, results, to).orElse(null);
+    lastNanos = nanoTime.getAsLong() - began;
+    return results;
   }
 
   private static boolean hasNull(List<byte[]> results) {

@@ -34,31 +34,6 @@ public final class GroupEventLoop {
   private static final int TIMER_STEPS_PER_HEARTBEAT = 10;
   private static final int ELECTION_HEARTBEATS = 5;
 
-  /** A Ready of a group that is being persisted; runs when it is durable. */
-  private final class Persist implements Runnable {
-    private final LoopMember group;
-    private final long sequence;
-
-    Persist(LoopMember group, long sequence) {
-      this.group = group;
-      this.sequence = sequence;
-    }
-
-    /** A log outside of the turn's batch calls this on a thread of its own. */
-    @Override
-    public void run() {
-      if (!loop.inEventLoop()) {
-        execute(group, this);
-        return;
-      }
-      try {
-        group.durable(sequence);
-      } catch (Throwable t) {
-        group.crashed(FatalErrors.rethrowIfFatal(t));
-      }
-    }
-  }
-
   /** Only a compaction was written. */
   private static void ignore() {}
 
@@ -370,7 +345,7 @@ public final class GroupEventLoop {
 
   private void persist(LoopMember group, long sequence) {
     if (sequence > 0) {
-      Runnable durable = new Persist(group, sequence);
+      Runnable durable = group.inbox().durableCallback(this).forReady(sequence);
       if (group.log().persistStaged(batch, durable)) {
         batch.onDurable(durable);
       }

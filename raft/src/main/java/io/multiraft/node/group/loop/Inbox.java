@@ -26,6 +26,7 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   /** Actions that the loop has taken, in their order. */
   private GroupAction first;
 
+  private DurableCallback durableCallback;
   private boolean dirty;
   private boolean waiting;
   private boolean inSlice;
@@ -37,6 +38,14 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
 
   LoopMember group() {
     return group;
+  }
+
+  /** The group's own callback, for a Ready that waits alone. On the loop. */
+  DurableCallback durableCallback(GroupEventLoop loop) {
+    if (durableCallback == null) {
+      durableCallback = new DurableCallback(loop, group);
+    }
+    return durableCallback;
   }
 
   /** Adds an action; returns whether the group must be added to the loop's queue. */

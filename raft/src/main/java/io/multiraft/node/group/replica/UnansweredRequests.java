@@ -24,7 +24,14 @@ import java.util.function.LongSupplier;
 final class UnansweredRequests {
   private record Pending(RequestFrame request, Responder responder) {}
 
-  private final LongObjectMap<Pending> byCorrelation = new LongObjectHashMap<>(2);
+  /** The last request, unless it is answered; mostly there is no other. */
+  private RequestFrame last;
+
+  private Responder lastResponder;
+
+  /** Those before it. */
+  private final LongObjectMap<Pending> earlier = new LongObjectHashMap<>(2);
+
   private final int serverId;
   private final LongSupplier appliedIndex;
   private final NuRaftLogPacks logPacks = new NuRaftLogPacks();
@@ -72,7 +79,7 @@ final class UnansweredRequests {
 
   /** Registers a request and returns its message; empty if it was malformed and dropped. */
   Optional<RaftMessage.Request> register(RequestFrame request, Responder responder) {
-    long correlation = ++lastCorrelation;
+    long correlation = lastCorrelation + 1;
     Optional<RaftMessage.Request> message;
     try {
       message =
@@ -85,9 +92,28 @@ final class UnansweredRequests {
     if (message.isEmpty()) {
       responder.drop(); // as NuRaft does with unknown requests
     } else {
-      byCorrelation.put(correlation, new Pending(request, responder));
+      add(request, responder);
     }
     return message;
+  }
+
+  /** Returns the request's correlation. */
+  private long add(RequestFrame request, Responder responder) {
+    if (last != null) {
+      earlier.put(lastCorrelation, new Pending(last, lastResponder));
+    }
+    last = request;
+    lastResponder = responder;
+    return ++lastCorrelation;
+  }
+
+  private void remove(long correlation) {
+    if (correlation == lastCorrelation) {
+      last = null;
+      lastResponder = null;
+    } else {
+      earlier.remove(correlation);
+    }
   }
 
   /**
@@ -96,9 +122,8 @@ final class UnansweredRequests {
    * @return unregisters the request; to be run before responding
    */
   Runnable track(RequestFrame request, Responder responder) {
-    long correlation = ++lastCorrelation;
-    byCorrelation.put(correlation, new Pending(request, responder));
-    return () -> byCorrelation.remove(correlation);
+    long correlation = add(request, responder);
+    return () -> remove(correlation);
   }
 
   /**
@@ -115,34 +140,45 @@ final class UnansweredRequests {
 
   /** Sends the response of the core. */
   void answer(RaftMessage.Response response) {
-    Pending asked = byCorrelation.remove(response.correlation());
-    if (asked == null) {
-      return;
+    if (response.correlation() == lastCorrelation && last != null) {
+      RequestFrame request = last;
+      Responder responder = lastResponder;
+      remove(lastCorrelation);
+      answer(response, request, responder);
+    } else {
+      Pending asked = earlier.remove(response.correlation());
+      if (asked != null) {
+        answer(response, asked.request(), asked.responder());
+      }
     }
+  }
+
+  private void answer(RaftMessage.Response response, RequestFrame request, Responder responder) {
     if (response instanceof RaftMessage.NoAnswer) {
-      asked.responder().drop();
+      responder.drop();
       return;
     }
-    ResponseFrame frame = MessageFrames.toFrame(asked.request(), serverId, response);
+    ResponseFrame frame = MessageFrames.toFrame(request, serverId, response);
     boolean toOldLeader =
         response instanceof RaftMessage.AppendResponse append
             && append.accepted()
-            && !asked.request().isExtended();
-    asked
-        .responder()
-        .respond(
-            toOldLeader
-                ? frame.withContext(
-                    new AppendResponseContext.StateMachineCommitted(appliedIndex.getAsLong())
-                        .toBytes())
-                : frame);
+            && !request.isExtended();
+    responder.respond(
+        toOldLeader
+            ? frame.withContext(
+                new AppendResponseContext.StateMachineCommitted(appliedIndex.getAsLong()).toBytes())
+            : frame);
   }
 
   /** Refuses all pending requests. */
   void stop(ResultCode why) {
-    byCorrelation
+    earlier
         .values()
         .forEach(asked -> asked.responder().respond(ResponseFrame.refusal(asked.request(), why)));
-    byCorrelation.clear();
+    earlier.clear();
+    if (last != null) {
+      lastResponder.respond(ResponseFrame.refusal(last, why));
+      remove(lastCorrelation);
+    }
   }
 }

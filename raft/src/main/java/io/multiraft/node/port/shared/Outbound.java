@@ -8,8 +8,8 @@ import java.util.Optional;
 final class Outbound extends MpscQueue.Node<Outbound> {
   private final Optional<NodeRef> expected;
   private final int groupId;
-  private final PeerRequest request;
   private final PeerResponse response;
+  private PeerRequest request;
   private long sentNanos;
 
   /**
@@ -52,7 +52,9 @@ final class Outbound extends MpscQueue.Node<Outbound> {
     return request.bytes();
   }
 
+  /** From now on only the response is needed, and the request's bytes may be freed. */
   void sentAt(long nanos) {
+    request = null;
     sentNanos = nanos;
   }
 

@@ -128,7 +128,9 @@ final class ForwardedReadIndex {
 
   /** Fails reads that have timed out. */
   void expire() {
-    failIf(a -> state.isDue(deadlineNanos(a)));
+    if (!asked.isEmpty()) {
+      failIf(a -> state.isDue(deadlineNanos(a)));
+    }
   }
 
   boolean isEmpty() {

@@ -73,6 +73,30 @@ class UnansweredRequestsTest {
     assertThat(answers.dropped).isEqualTo(1);
   }
 
+  @Test
+  void answersEachRequestOnceInAnyOrder() {
+    List<Long> correlations = new ArrayList<>();
+    for (long requestId = 1; requestId <= 5; requestId++) {
+      RequestFrame vote = voteFrom(2, 1).extended(7, requestId);
+      correlations.add(incoming.register(vote, answers).orElseThrow().correlation());
+    }
+    for (int position : new int[] {4, 1, 4, 1}) {
+      incoming.answer(new RaftMessage.VoteResponse(correlations.get(position), 3, true, 1));
+    }
+    Runnable forgetEarlier = incoming.track(voteFrom(2, 1).extended(7, 6), answers);
+    incoming.track(voteFrom(2, 1).extended(7, 7), answers).run();
+    incoming.track(voteFrom(2, 1).extended(7, 8), answers);
+    forgetEarlier.run();
+    assertThat(answers.given).extracting(ResponseFrame::requestId).containsExactly(5L, 2L);
+
+    answers.given.clear();
+    incoming.stop(ResultCode.REMOVED_MEMBER);
+    incoming.stop(ResultCode.REMOVED_MEMBER);
+    assertThat(answers.given)
+        .extracting(ResponseFrame::requestId)
+        .containsExactlyInAnyOrder(1L, 3L, 4L, 8L);
+  }
+
   /** A NuRaft leader may wait for all state machines before it responds to clients. */
   @Test
   void reportsAppliedIndexToNuRaftLeader() {

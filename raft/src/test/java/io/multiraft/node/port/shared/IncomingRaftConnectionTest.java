@@ -15,7 +15,6 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class IncomingRaftConnectionTest {
   private final RaftGroupDispatcher dispatcher =
@@ -35,9 +34,8 @@ class IncomingRaftConnectionTest {
     assertThat(heard).hasSize(1);
   }
 
-  /** Twice in the queue of responses, it would keep the event loop busy for ever. */
+  /** Twice in the queue of responses, it would cut off those before it. */
   @Test
-  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void ignoresSecondResponse() {
     dispatcher.register(
         7,
