@@ -67,14 +67,14 @@ class RequestCostTest {
   @Test
   void oneWriteAtATime() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.LIBRARY, 1)) {
-      check(cluster, Request.PUT, 1, 100, new Cost(22_000, 23, 16, 4));
+      check(cluster, Request.PUT, 1, 100, new Cost(15_000, 23, 16, 4));
     }
   }
 
   @Test
   void aWriteToEachOfManyGroups() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.LIBRARY, 100)) {
-      check(cluster, Request.PUT, 100, 1_000, new Cost(12_000, 2, 1.5, 0.4));
+      check(cluster, Request.PUT, 100, 1_000, new Cost(7_000, 2, 1.5, 0.4));
     }
   }
 
