@@ -37,6 +37,9 @@ public interface LogDriver {
    */
   void runInBackground(Runnable task);
 
+  /** Blocks until the work in the background is done. Called by a step. */
+  void awaitBackground();
+
   /**
    * Blocks until the writer has stopped and the work in the background is done. Called after the
    * writer was asked to stop.

@@ -40,11 +40,16 @@ final class LogThread implements LogDriver {
   }
 
   @Override
-  public void awaitStopped() {
-    join(thread);
+  public void awaitBackground() {
     if (background != null) {
       join(background);
     }
+  }
+
+  @Override
+  public void awaitStopped() {
+    join(thread);
+    awaitBackground();
   }
 
   private static void join(Thread other) {

@@ -259,6 +259,9 @@ final class LogWriter implements LogDriver.Steps {
   }
 
   private void roll() throws IOException {
+    if (purger.isAtBound()) {
+      driver.awaitBackground(); // else the log would grow while deletions are slow or hang
+    }
     long fullBase = segments.segment().header().baseOffset();
     segments.zeroFillAhead(!space.isLow());
     segments.roll();

@@ -22,7 +22,7 @@ public interface MemberLog extends RaftLog {
    * Starts to make durable what is staged.
    *
    * @param turn the batch of the event loop's current turn
-   * @param onDurable run on the event loop by a log that does not use the batch
+   * @param onDurable run at most once, on any thread, by a log that does not use the batch
    * @return whether the batch makes it durable
    */
   boolean persistStaged(Batch turn, Runnable onDurable);

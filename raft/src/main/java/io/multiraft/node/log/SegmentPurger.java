@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the oldest segment once no group needs an entry in it. What else is in it is written
@@ -18,6 +20,8 @@ import java.util.function.Consumer;
  * thread.
  */
 final class SegmentPurger {
+  private static final Logger LOG = LoggerFactory.getLogger(SegmentPurger.class);
+
   private static final int MAX_GROUPS_PER_SYNC = 512;
 
   /** To write a tail of this size again costs less than a snapshot. */
@@ -141,6 +145,7 @@ final class SegmentPurger {
       segments.deleteBefore(sequence);
       deleting = false;
     } catch (Throwable t) {
+      LOG.warn("Failed to delete an old segment: {}", t.toString()); // the writer may have stopped
       deletionFailure = t;
     }
   }
@@ -174,10 +179,14 @@ final class SegmentPurger {
         && group.needsEntries(entries.maxIndex(), inOrder.get(1).header().baseOffset());
   }
 
+  /** Whether all segments but the newest have reached the log's bound. */
+  boolean isAtBound() {
+    long newestBase = inOrder.get(inOrder.size() - 1).header().baseOffset();
+    return newestBase - oldest().header().baseOffset() >= maxLogBytes;
+  }
+
   private void reportPinningGroups() {
-    long bytes =
-        inOrder.get(inOrder.size() - 1).header().baseOffset() - oldest().header().baseOffset();
-    if (bytes < maxLogBytes) {
+    if (!isAtBound()) {
       return;
     }
     timesReported = reportedSequence == oldest().header().sequence() ? timesReported + 1 : 0;

@@ -14,6 +14,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,6 +53,28 @@ class SegmentDeletionTest {
     }
   }
 
+  /** The node then also notices that its disk hangs. */
+  @Test
+  void fullLogWaitsForTheDeletion() throws Exception {
+    try (NodeIdentity identity = NodeIdentity.open(DISK, directory, 1);
+        NodeLog log = open(identity, 8192)) {
+      freeSegments(log);
+      int before = segments().size();
+      GroupLog group = log.create(NodeLogTest.created(2, 1));
+      for (int index = 1; index <= 20; index++) {
+        group.append(index, NodeLogTest.entries(1, index, 1, 1000));
+        log.submit(new Batch(task -> {}).add(group));
+      }
+      await()
+          .atMost(PATIENCE_SECONDS, SECONDS)
+          .during(Duration.ofMillis(200))
+          .until(() -> log.syncInProgressNanos() > 0 && segments().size() == before);
+      succeeds.complete(true);
+      await().atMost(PATIENCE_SECONDS, SECONDS).until(() -> log.pendingBytes() == 0);
+      assertThat(fatal).isNotDone();
+    }
+  }
+
   /** The next node in this process may use the same directory. */
   @Test
   void closeWaitsForTheDeletion() throws Exception {
@@ -67,6 +90,10 @@ class SegmentDeletionTest {
               },
               task -> new Thread(task).start());
       threads.get(0).join();
+      await()
+          .atMost(PATIENCE_SECONDS, SECONDS)
+          .during(Duration.ofMillis(200))
+          .until(() -> !deletedAtClose.isDone());
       succeeds.complete(true);
       assertThat(deletedAtClose.get(PATIENCE_SECONDS, SECONDS)).isTrue();
     }
@@ -110,6 +137,10 @@ class SegmentDeletionTest {
   }
 
   private NodeLog open(NodeIdentity identity) throws IOException {
+    return open(identity, 1 << 20);
+  }
+
+  private NodeLog open(NodeIdentity identity, long maxLogBytes) throws IOException {
     FileLayer files =
         (FileLayer)
             Proxy.newProxyInstance(
@@ -125,7 +156,7 @@ class SegmentDeletionTest {
                     throw e.getCause();
                   }
                 });
-    NodeLogConfig config = new NodeLogConfig(identity, 4096, 1 << 20, 100, 100, 1 << 20, 0);
+    NodeLogConfig config = new NodeLogConfig(identity, 4096, 1 << 20, 100, 100, maxLogBytes, 0);
     LogDriver driver =
         LogDriver.thread(
             task -> {

@@ -23,7 +23,8 @@ final class SteppedDriver implements LogDriver {
     stepsLeft = backgroundSteps;
   }
 
-  private void finishBackground() {
+  @Override
+  public void awaitBackground() {
     Runnable task = background;
     background = null;
     if (task != null) {
@@ -51,7 +52,7 @@ final class SteppedDriver implements LogDriver {
     steps.write();
     steps.sync();
     if (stepsLeft-- == 0) {
-      finishBackground();
+      awaitBackground();
     }
     return true;
   }
@@ -61,7 +62,7 @@ final class SteppedDriver implements LogDriver {
     while (step()) {
       continue;
     }
-    finishBackground();
+    awaitBackground();
   }
 
   @Override

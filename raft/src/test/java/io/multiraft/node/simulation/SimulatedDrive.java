@@ -59,6 +59,11 @@ final class SimulatedDrive implements LogDriver {
     task.run();
   }
 
+  @Override
+  public void awaitBackground() {
+    // it was done at once
+  }
+
   private void write() {
     if (isOver()) {
       return;

@@ -52,7 +52,7 @@ final class Outbound extends MpscQueue.Node<Outbound> {
     return request.bytes();
   }
 
-  /** From now on only the response is needed, and the request's bytes may be freed. */
+  /** From now on only the response is needed, so a frame is not kept. */
   void sentAt(long nanos) {
     request = null;
     sentNanos = nanos;
