@@ -39,8 +39,9 @@ class PowerCutTest {
   /** The states after each batch, and the number of acknowledged batches. */
   private record Run(List<Workload.State> states, int acknowledged) {}
 
+  /** Their workloads both purge segments and rewrite tails. */
   static LongStream seeds() {
-    return LongStream.of(1, 3, 4, 6).limit(EFFORT);
+    return LongStream.of(1, 3, 5, 6).limit(EFFORT);
   }
 
   @ParameterizedTest
