@@ -47,7 +47,7 @@ final class ProposalQueue {
   }
 
   /**
-   * Proposes the commands again that waited for a leader; none of them was ever appended. Returns
+   * Proposes the commands again that waited for a leader; none of them can be committed. Returns
    * whether there were any.
    */
   boolean retryWaiting() {
@@ -123,9 +123,17 @@ final class ProposalQueue {
     }
   }
 
-  private static void complete(PendingProposal entry, byte[] result) {
+  /**
+   * An overwritten command is certainly not committed. The member where it was submitted sends it
+   * to the new leader.
+   *
+   * @param result null if it was overwritten
+   */
+  private void complete(PendingProposal entry, byte[] result) {
     if (result != null) {
       entry.complete(result);
+    } else if (entry.forwardable()) {
+      waitForLeader(entry);
     } else {
       entry.fail(
           Reason.NOT_LEADER, "leadership was lost, and the write was overwritten by another entry");

@@ -25,6 +25,10 @@ class ProposalQueueTest {
   private final Map<PendingProposal, CompletableFuture<byte[]>> results = new HashMap<>();
 
   private PendingProposal proposal(long deadlineNanos) {
+    return proposal(deadlineNanos, true);
+  }
+
+  private PendingProposal proposal(long deadlineNanos, boolean forwardable) {
     LogEntry entry = LogEntry.of(0, EntryType.APP_LOG, new byte[1]);
     queuedBytes.addAndGet(PendingProposal.bytes(entry));
     CompletableFuture<byte[]> result = new CompletableFuture<>();
@@ -32,7 +36,7 @@ class ProposalQueueTest {
         new PendingProposal(
             entry,
             deadlineNanos,
-            true,
+            forwardable,
             WriteTrace.NONE,
             queuedBytes,
             PendingProposal.Outcome.completing(result));
@@ -91,16 +95,27 @@ class ProposalQueueTest {
   }
 
   @Test
-  void failsAsNotWrittenWhenOverwrittenByOtherTerm() {
+  void proposesOwnCommandsAgainWhenOverwritten() {
     PendingProposal a = proposal(100);
+    PendingProposal b = proposal(100);
+    queue.appended(List.of(a, b), 5, 2);
+    queue.applied(6, 3, RESULT);
+    assertThat(results.values()).noneMatch(CompletableFuture::isDone);
+    assertThat(queue.retryWaiting()).isTrue();
+    assertThat(queue.drain()).containsExactly(a, b);
+  }
+
+  @Test
+  void forwardedCommandFailsAsNotWrittenWhenOverwrittenByOtherTerm() {
+    PendingProposal a = proposal(100, false);
     queue.appended(List.of(a), 5, 2);
     queue.applied(5, 3, RESULT);
     assertThat(reason(a)).isEqualTo(Reason.NOT_LEADER);
   }
 
   @Test
-  void failsAsNotWrittenWhenOverwrittenByConfiguration() {
-    PendingProposal a = proposal(100);
+  void forwardedCommandFailsAsNotWrittenWhenOverwrittenByConfiguration() {
+    PendingProposal a = proposal(100, false);
     queue.appended(List.of(a), 5, 2);
     queue.appliedUpTo(5);
     assertThat(reason(a)).isEqualTo(Reason.NOT_LEADER);
