@@ -6,6 +6,7 @@ import io.multiraft.node.log.record.LifecycleRecord.GroupCreated;
 import io.multiraft.node.raft.core.HardState;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** The state of a group on this node according to the records written so far. */
 final class GroupLogState {
@@ -23,10 +24,10 @@ final class GroupLogState {
   /** The first entry that this record refers to. */
   private long stateFirstIndex = 1;
 
-  /** Where all entries were last written again, and by which log. */
+  /** Where all entries were last written again, and from where on their log reads them. */
   private long rewrittenOffset;
 
-  private GroupLog rewrittenBy;
+  private LongSupplier oldestReadOffset;
 
   /** The newest segment with entries of the group, and which they are. */
   private SegmentContents segment;
@@ -135,8 +136,8 @@ final class GroupLogState {
     lastIndex = firstIndex - 1;
   }
 
-  void entriesRewritten(GroupLog by, long offset) {
-    rewrittenBy = by;
+  void entriesRewritten(LongSupplier oldestRead, long offset) {
+    oldestReadOffset = oldestRead;
     rewrittenOffset = offset;
   }
 
@@ -145,8 +146,8 @@ final class GroupLogState {
     if (maxIndex < firstIndex || lastIndex < firstIndex) { // compacted or truncated
       return false;
     }
-    return rewrittenBy == null
+    return oldestReadOffset == null
         || rewrittenOffset < offset
-        || rewrittenBy.oldestReadOffset() < rewrittenOffset;
+        || oldestReadOffset.getAsLong() < rewrittenOffset;
   }
 }

@@ -104,7 +104,7 @@ final class StagedEntries implements StagedWrite {
     state.applyEntries(log.groupId(), firstIndex + entries.size() - 1, entryBytes());
     GroupLogState group = rewritesTail ? state.groups().get(log.groupId()) : null;
     if (group != null) {
-      group.entriesRewritten(log, logOffset);
+      group.entriesRewritten(log::oldestReadOffset, logOffset);
     }
     if (hardState != null) {
       state.applyHardState(log.groupId(), hardState);
