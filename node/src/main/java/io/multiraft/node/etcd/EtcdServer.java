@@ -1,6 +1,8 @@
 package io.multiraft.node.etcd;
 
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -19,6 +21,9 @@ import io.multiraft.node.etcd.forward.NodeAddresses;
 import io.multiraft.node.etcd.transport.CallTracker;
 import io.multiraft.node.etcd.transport.ConnectionOrigin;
 import io.multiraft.node.etcd.transport.ConnectionRegistry;
+import io.multiraft.node.etcd.transport.DelayedPings;
+import io.multiraft.node.etcd.transport.DirectCalls;
+import io.multiraft.node.etcd.transport.DirectMethod;
 import io.multiraft.node.etcd.transport.FairExecutor;
 import io.multiraft.node.etcd.transport.GrpcListener;
 import io.multiraft.node.etcd.transport.GrpcLogs;
@@ -97,6 +102,7 @@ public final class EtcdServer implements AutoCloseable {
   private final int workerThreads;
   private final PeriodicChecks periodicTasks;
   private final Server server;
+  private final List<DirectMethod<?, ?>> directMethods;
 
   /** Serves connections that do not speak gRPC, through {@link #localChannel}. */
   private final Server localServer;
@@ -136,10 +142,11 @@ public final class EtcdServer implements AutoCloseable {
     UnaryCalls calls = new UnaryCalls(config.timeouts().requestMillis(), onFatal);
     LeaderWatchdog leaders = new LeaderWatchdog();
     WatchService watches = new WatchService(workers, leaders);
+    KvService kv = new KvService(calls);
     EtcdServices services =
         new EtcdServices(
             List.of(
-                new KvService(calls),
+                kv,
                 new ClusterService(calls),
                 new MaintenanceService(calls),
                 watches,
@@ -158,6 +165,11 @@ public final class EtcdServer implements AutoCloseable {
                     CallTracing.ofProcess().stream())
                 .toList(),
             List.of(callTracker, new RequestMetrics(meters)));
+    directMethods =
+        List.of(
+            services.direct(
+                KVGrpc.getRangeMethod(), RangeRequest.parser(), KvService::isOneKey, kv::range),
+            services.direct(KVGrpc.getPutMethod(), PutRequest.parser(), put -> true, kv::put));
     server =
         services
             .addTo(NettyServerBuilder.forAddress(address))
@@ -297,17 +309,19 @@ public final class EtcdServer implements AutoCloseable {
   public void serve(Channel connection, ConnectionOrigin origin) {
     connections.add(connection);
     IncompleteRequests requests = new IncompleteRequests();
-    connectionRegistry.register(
-        connection,
-        origin,
-        requests,
-        new FairExecutor(workers, workerThreads),
-        forwarder.newClientChannels());
+    Attributes attributes =
+        connectionRegistry.register(
+            connection,
+            origin,
+            requests,
+            new FairExecutor(workers, workerThreads),
+            forwarder.newClientChannels());
     connection
         .pipeline()
         .addLast(incompleteMessages.watch(requests::bytes, requests::oldestRequest))
-        .addLast(new WriteCoalescer());
-    listener.accept(connection);
+        .addLast(new WriteCoalescer())
+        .addLast(new DelayedPings());
+    listener.accept(connection, () -> DirectCalls.install(connection, attributes, directMethods));
   }
 
   /**

@@ -1,12 +1,19 @@
 package io.multiraft.node.etcd;
 
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.grpc.BindableService;
 import io.grpc.HandlerRegistry;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerBuilder;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerStreamTracer;
+import io.grpc.stub.ServerCalls;
 import io.multiraft.node.etcd.gateway.EtcdSchema;
+import io.multiraft.node.etcd.transport.DirectMethod;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Adds etcd's services to a server, with the checks that each of their calls passes, whichever way
@@ -21,6 +28,20 @@ record EtcdServices(
     HandlerRegistry others,
     List<ServerInterceptor> checks,
     List<ServerStreamTracer.Factory> observers) {
+  /** Returns a method of a service, with the same checks and observers. */
+  <Q, R extends MessageLite> DirectMethod<Q, R> direct(
+      MethodDescriptor<Q, R> method,
+      Parser<Q> requests,
+      Predicate<Q> isShort,
+      ServerCalls.UnaryMethod<Q, R> service) {
+    ServerCallHandler<Q, R> handler = ServerCalls.asyncUnaryCall(service);
+    for (ServerInterceptor check : checks) {
+      ServerCallHandler<Q, R> next = handler;
+      handler = (call, headers) -> check.interceptCall(call, headers, next);
+    }
+    return new DirectMethod<>(method, requests, isShort, handler, observers);
+  }
+
   <B extends ServerBuilder<B>> B addTo(B server) {
     checks.forEach(server::intercept);
     services.forEach(service -> server.addService(EtcdSchema.describe(service.bindService())));

@@ -48,11 +48,15 @@ public final class KvService extends KVGrpc.KVImplBase {
     Caller caller = Caller.current();
     CompletableFuture<Void> barrier = barrier(group, caller, request.getSerializable());
     Callable<RangeResponse> read = () -> read(group, caller, request);
-    if (request.getRangeEnd().isEmpty()) {
+    if (isOneKey(request)) {
       calls.answerShortRead(observer, barrier, read);
     } else {
       calls.answerRead(observer, barrier, read);
     }
+  }
+
+  static boolean isOneKey(RangeRequest request) {
+    return request.getRangeEnd().isEmpty();
   }
 
   /**

@@ -79,8 +79,9 @@ public final class ConnectionRegistry extends ServerTransportFilter {
    * Registers a connection until it is closed.
    *
    * @param channels for forwarded calls; closed with the connection
+   * @return the attributes of its calls
    */
-  public void register(
+  public Attributes register(
       Channel connection,
       ConnectionOrigin origin,
       IncompleteRequests requests,
@@ -104,6 +105,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
               byAddresses.remove(addresses, state);
               channels.close();
             });
+    return state.addTo(Attributes.EMPTY);
   }
 
   /**

@@ -29,6 +29,15 @@ public final class GrpcListener extends AbstractServerChannel {
    * Bytes that arrive before grpc-java's handlers are installed are kept for them.
    */
   public void accept(Channel connection) {
+    accept(connection, () -> {});
+  }
+
+  /**
+   * Like {@link #accept(Channel)}.
+   *
+   * @param installed runs when the connection has grpc-java's handlers, before they get any bytes
+   */
+  public void accept(Channel connection, Runnable installed) {
     if (!isActive()) {
       connection.close();
       return;
@@ -36,11 +45,11 @@ public final class GrpcListener extends AbstractServerChannel {
     PendingReads early = new PendingReads();
     connection.config().setAutoRead(false);
     connection.pipeline().addLast(early);
-    eventLoop().execute(() -> handOver(connection, early));
+    eventLoop().execute(() -> handOver(connection, early, installed));
   }
 
   /** Runs on this channel's loop. Netty's acceptor at the end of the pipeline adds the handlers. */
-  private void handOver(Channel connection, PendingReads early) {
+  private void handOver(Channel connection, PendingReads early, Runnable installed) {
     if (!isActive()) {
       connection.close();
       return;
@@ -55,6 +64,7 @@ public final class GrpcListener extends AbstractServerChannel {
         .execute(
             () -> {
               if (connection.pipeline().context(early) != null) { // null if closed
+                installed.run();
                 connection.pipeline().remove(early);
                 connection.config().setAutoRead(true);
               }

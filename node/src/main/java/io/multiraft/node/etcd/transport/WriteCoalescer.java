@@ -5,20 +5,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
-import io.netty.handler.codec.http2.Http2CodecUtil;
-import io.netty.handler.codec.http2.Http2Flags;
-import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Combines small writes until the next flush. A gRPC response consists of three or more frames;
  * separately, each would cost a TLS record and an entry in the socket's write queue.
- *
- * <p>Acknowledgements of pings leave with the next response. etcd's Go client sends a ping after
- * nearly every response to measure the bandwidth, and would be woken once more for each. After
- * large writes, where the bandwidth matters, pings are acknowledged at once.
  */
 public final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
   /** Larger writes are passed on unchanged. */
@@ -27,21 +19,8 @@ public final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
   /** Combined writes are passed on at this size, even without a flush. */
   private static final int BUFFER_BYTES = 16 * 1024;
 
-  /** How long a ping waits for a response that its acknowledgement can leave with. */
-  private static final int MAX_PING_DELAY_MILLIS = 5;
-
-  private static final int PING_BYTES = 8;
-  private static final int PING_FRAME_BYTES = Http2CodecUtil.FRAME_HEADER_LENGTH + PING_BYTES;
-
   private ByteBuf pending;
 
-  /** Whether there is more to flush than acknowledgements of pings. */
-  private boolean urgent;
-
-  /** Whether there was a large write since the last acknowledgement. */
-  private boolean sentLarge;
-
-  private boolean flushScheduled;
   private List<ChannelPromise> promises = new ArrayList<>();
 
   @Override
@@ -49,12 +28,9 @@ public final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
     if (!(message instanceof ByteBuf buffer)
         || buffer.readableBytes() > MAX_COALESCED_WRITE_BYTES) {
       writePending(ctx);
-      urgent = true;
-      sentLarge = true;
       ctx.write(message, promise);
       return;
     }
-    urgent |= !acknowledgesPing(buffer);
     if (pending == null) {
       pending = ctx.alloc().directBuffer(BUFFER_BYTES);
     }
@@ -68,34 +44,10 @@ public final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
     }
   }
 
-  private static boolean acknowledgesPing(ByteBuf frame) {
-    int start = frame.readerIndex();
-    return frame.readableBytes() == PING_FRAME_BYTES
-        && frame.getUnsignedMedium(start) == PING_BYTES
-        && frame.getByte(start + 3) == Http2FrameTypes.PING
-        && frame.getByte(start + 4) == Http2Flags.ACK;
-  }
-
   @Override
   public void flush(ChannelHandlerContext ctx) {
-    boolean onlyPings = !urgent && pending != null;
-    if (!onlyPings || sentLarge) {
-      sentLarge &= !onlyPings;
-      urgent = false;
-      writePending(ctx);
-      ctx.flush();
-    } else if (!flushScheduled) {
-      flushScheduled = true;
-      ctx.executor().schedule(() -> flushPings(ctx), MAX_PING_DELAY_MILLIS, TimeUnit.MILLISECONDS);
-    }
-  }
-
-  private void flushPings(ChannelHandlerContext ctx) {
-    flushScheduled = false;
-    if (pending != null) {
-      writePending(ctx);
-      ctx.flush();
-    }
+    writePending(ctx);
+    ctx.flush();
   }
 
   @Override

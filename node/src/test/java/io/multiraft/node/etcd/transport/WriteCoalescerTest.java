@@ -8,21 +8,13 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class WriteCoalescerTest {
-  private static final String PING_ACK = "000008" + "06" + "01" + "00000000" + "0123456789abcdef";
   private static final String SETTINGS_ACK = "000000" + "04" + "01" + "00000000";
 
   private final EmbeddedChannel channel = new EmbeddedChannel(new WriteCoalescer());
-
-  @BeforeEach
-  void stopClock() {
-    channel.freezeTime();
-  }
 
   @AfterEach
   void close() {
@@ -55,57 +47,23 @@ class WriteCoalescerTest {
   }
 
   @Test
-  void acknowledgesPingWithNextResponse() {
-    write(PING_ACK);
-    channel.flush();
-    assertThat(sent()).isEmpty();
+  void largeWriteKeepsItsPlace() {
+    String large = "00".repeat(3_000);
     write(SETTINGS_ACK);
+    write(large);
     channel.flush();
-    assertThat(sent()).isEqualTo(PING_ACK + SETTINGS_ACK);
+    assertThat(sent()).isEqualTo(SETTINGS_ACK);
+    assertThat(sent()).isEqualTo(large);
   }
 
   @Test
-  void acknowledgesPingSoonWithoutResponse() {
-    for (int i = 0; i < 2; i++) {
-      write(PING_ACK);
-      channel.flush();
-      assertThat(sent()).isEmpty();
-      channel.advanceTimeBy(5, TimeUnit.MILLISECONDS);
-      channel.runScheduledPendingTasks();
-      assertThat(sent()).isEqualTo(PING_ACK);
-    }
-  }
-
-  @Test
-  void closedConnectionKeepsNoWaitingAcknowledgement() {
+  void closedConnectionKeepsNoWrites() {
     UnpooledByteBufAllocator memory = new UnpooledByteBufAllocator(true);
     channel.config().setAllocator(memory);
-    write(PING_ACK);
-    channel.flush();
+    write(SETTINGS_ACK);
     assertThat(memory.metric().usedDirectMemory()).isPositive();
     EtcdServer.closeNow(channel);
     channel.runPendingTasks();
     assertThat(memory.metric().usedDirectMemory()).isZero();
-    channel.advanceTimeBy(5, TimeUnit.MILLISECONDS);
-    channel.runScheduledPendingTasks();
-    assertThat(memory.metric().usedDirectMemory()).isZero();
-  }
-
-  /** Otherwise the client would believe that the connection is slow. */
-  @Test
-  void acknowledgesPingAtOnceAfterLargeResponse() {
-    String large = "00".repeat(3_000);
-    write(large);
-    channel.flush();
-    assertThat(sent()).isEqualTo(large);
-    write(PING_ACK);
-    channel.flush();
-    assertThat(sent()).isEqualTo(PING_ACK);
-    write(PING_ACK);
-    channel.flush();
-    assertThat(sent()).isEmpty();
-    write(SETTINGS_ACK);
-    channel.flush();
-    assertThat(sent()).isEqualTo(PING_ACK + SETTINGS_ACK);
   }
 }

@@ -1,0 +1,24 @@
+package io.multiraft.node.etcd.transport;
+
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerStreamTracer;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A unary method whose small requests take the short way of {@link DirectCalls}. Its handler must
+ * not block, and must send no metadata.
+ *
+ * @param isShort whether the response to a request is sure to fit into one buffer
+ * @param handler the service behind all its interceptors
+ * @param observers are told when each call starts and ends
+ */
+public record DirectMethod<Q, R extends MessageLite>(
+    MethodDescriptor<Q, R> descriptor,
+    Parser<Q> requests,
+    Predicate<Q> isShort,
+    ServerCallHandler<Q, R> handler,
+    List<ServerStreamTracer.Factory> observers) {}

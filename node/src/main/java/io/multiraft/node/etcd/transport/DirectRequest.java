@@ -1,0 +1,110 @@
+package io.multiraft.node.etcd.transport;
+
+import io.grpc.Metadata;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.AsciiString;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The headers of a call that may be a direct one.
+ *
+ * @param timeoutNanos 0 if the client has no deadline
+ */
+record DirectRequest(
+    DirectMethod<?, ?> method, String authority, Metadata metadata, long timeoutNanos) {
+  static final AsciiString GRPC = AsciiString.cached("application/grpc");
+
+  private static final AsciiString TIMEOUT = AsciiString.cached("grpc-timeout");
+  private static final int MAX_TIMEOUT_DIGITS = 8;
+
+  /** Method, path, authority and content type. */
+  private static final int REQUIRED_HEADERS = 4;
+
+  /** What clients send, and no service reads. */
+  private static final List<AsciiString> IGNORED =
+      List.of(
+          Http2Headers.PseudoHeaderName.SCHEME.value(),
+          HttpHeaderNames.TE,
+          HttpHeaderNames.USER_AGENT,
+          HttpHeaderNames.ACCEPT_ENCODING,
+          AsciiString.cached("grpc-accept-encoding"),
+          AsciiString.cached("client-api-version"));
+
+  private record Known(AsciiString name, Metadata.Key<String> key) {
+    Known(Metadata.Key<String> key) {
+      this(AsciiString.cached(key.name()), key);
+    }
+  }
+
+  private static final List<Known> METADATA =
+      List.of(
+          new Known(CallHeaders.GROUP),
+          new Known(CallHeaders.NEEDS_LEADER),
+          new Known(CallHeaders.TOKEN));
+
+  /** Returns empty if any header is unknown, repeated or unusual. */
+  static Optional<DirectRequest> of(DirectMethod<?, ?> method, Http2Headers headers) {
+    CharSequence timeout = headers.get(TIMEOUT);
+    long timeoutNanos = timeout == null ? 0 : nanos(timeout);
+    if (!HttpMethod.POST.asciiName().contentEquals(headers.method())
+        || !GRPC.contentEquals(headers.get(HttpHeaderNames.CONTENT_TYPE))
+        || headers.authority() == null
+        || (timeout != null && timeoutNanos == 0)) {
+      return Optional.empty();
+    }
+    int understood = REQUIRED_HEADERS + (timeout == null ? 0 : 1);
+    for (int i = 0; i < IGNORED.size(); i++) {
+      understood += headers.get(IGNORED.get(i)) == null ? 0 : 1;
+    }
+    Metadata metadata = new Metadata();
+    for (int i = 0; i < METADATA.size(); i++) {
+      CharSequence value = headers.get(METADATA.get(i).name());
+      if (value != null && isPrintable(value)) {
+        metadata.put(METADATA.get(i).key(), value.toString());
+        understood++;
+      }
+    }
+    return understood == headers.size() && isPrintable(headers.authority())
+        ? Optional.of(
+            new DirectRequest(method, headers.authority().toString(), metadata, timeoutNanos))
+        : Optional.empty();
+  }
+
+  private static boolean isPrintable(CharSequence text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Parses digits and a unit, such as {@code 500m}; returns 0 for anything else. */
+  private static long nanos(CharSequence timeout) {
+    int digits = timeout.length() - 1;
+    if (digits < 1 || digits > MAX_TIMEOUT_DIGITS) {
+      return 0;
+    }
+    long count = 0;
+    for (int i = 0; i < digits; i++) {
+      char digit = timeout.charAt(i);
+      if (digit < '0' || digit > '9') {
+        return 0;
+      }
+      count = 10 * count + (digit - '0');
+    }
+    return switch (timeout.charAt(digits)) {
+      case 'n' -> count;
+      case 'u' -> TimeUnit.MICROSECONDS.toNanos(count);
+      case 'm' -> TimeUnit.MILLISECONDS.toNanos(count);
+      case 'S' -> TimeUnit.SECONDS.toNanos(count);
+      case 'M' -> TimeUnit.MINUTES.toNanos(count);
+      case 'H' -> TimeUnit.HOURS.toNanos(count);
+      default -> 0;
+    };
+  }
+}

@@ -1,0 +1,168 @@
+package io.multiraft.node.etcd.transport;
+
+import static io.multiraft.node.etcd.transport.DirectCalls.MESSAGE_HEADER_BYTES;
+import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2FrameWriter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2RemoteFlowController;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
+import io.netty.util.AsciiString;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
+
+/**
+ * The response of a direct call, written when flow control has room for it. If that holds for the
+ * whole message, its frame and the trailers are a single write. The headers always pass Netty's
+ * frame writer: it keeps HPACK's table, and tells grpc-java that the client may ping again.
+ */
+final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
+  private static final AsciiString STATUS = AsciiString.cached("grpc-status");
+  private static final AsciiString MESSAGE = AsciiString.cached("grpc-message");
+
+  private static final Http2Headers HEADERS =
+      ReadOnlyHttp2Headers.serverHeaders(
+          true,
+          HttpResponseStatus.OK.codeAsText(),
+          HttpHeaderNames.CONTENT_TYPE,
+          DirectRequest.GRPC);
+
+  private static final Http2Headers TRAILERS =
+      ReadOnlyHttp2Headers.trailers(true, STATUS, AsciiString.cached("0"));
+
+  /** The same in HPACK, as a literal that is not added to the table (RFC 7541, section 6.2.2). */
+  private static final byte[] ENCODED_TRAILERS = "\0\13grpc-status\0010".getBytes(US_ASCII);
+
+  private static final HexFormat ESCAPE = HexFormat.of().withUpperCase();
+
+  private final Http2ConnectionHandler http2;
+  private final Http2Stream stream;
+
+  /** A DATA frame with the whole message, and a HEADERS frame with the trailers. */
+  private final ByteBuf frames;
+
+  private final int dataBytes;
+  private int writtenBytes;
+  private ChannelFuture lastWrite;
+
+  /** Encodes the message. Any thread; all else is for the event loop. */
+  DirectResponse(DirectConnection connection, Http2Stream stream, MessageLite message) {
+    this.http2 = connection.http2();
+    this.stream = stream;
+    int length = message.getSerializedSize();
+    dataBytes = MESSAGE_HEADER_BYTES + length;
+    int bytes = 2 * FRAME_HEADER_LENGTH + dataBytes + ENCODED_TRAILERS.length;
+    frames = connection.context().alloc().directBuffer(bytes, bytes);
+    writeFrameHeader(dataBytes, Http2FrameTypes.DATA, 0);
+    frames.writeByte(0).writeInt(length);
+    try {
+      CodedOutputStream out =
+          CodedOutputStream.newInstance(frames.nioBuffer(frames.writerIndex(), length));
+      message.writeTo(out);
+      out.flush();
+    } catch (IOException e) {
+      release();
+      throw new UncheckedIOException(e);
+    }
+    frames.writerIndex(frames.writerIndex() + length);
+    writeFrameHeader(
+        ENCODED_TRAILERS.length,
+        Http2FrameTypes.HEADERS,
+        Http2Flags.END_HEADERS | Http2Flags.END_STREAM);
+    frames.writeBytes(ENCODED_TRAILERS);
+  }
+
+  private void writeFrameHeader(int length, byte type, int flags) {
+    frames.writeMedium(length).writeByte(type).writeByte(flags).writeInt(stream.id());
+  }
+
+  @Override
+  public int size() {
+    return dataBytes - writtenBytes;
+  }
+
+  @Override
+  public void write(ChannelHandlerContext ctx, int allowedBytes) {
+    Http2FrameWriter writer = http2.encoder().frameWriter();
+    if (writtenBytes == 0) {
+      writer.writeHeaders(ctx, stream.id(), HEADERS, 0, false, ctx.newPromise());
+      stream.headersSent(false);
+    }
+    int count = Math.min(allowedBytes, size());
+    int offset = FRAME_HEADER_LENGTH + writtenBytes;
+    writtenBytes += count;
+    if (count == dataBytes && count <= Http2CodecUtil.MAX_FRAME_SIZE_LOWER_BOUND) {
+      lastWrite = ctx.write(frames.retain());
+      return;
+    }
+    ByteBuf part = frames.retainedSlice(offset, count);
+    writer.writeData(ctx, stream.id(), part, 0, false, ctx.newPromise());
+    if (size() == 0) {
+      lastWrite = writer.writeHeaders(ctx, stream.id(), TRAILERS, 0, true, ctx.newPromise());
+    }
+  }
+
+  @Override
+  public void writeComplete() {
+    release();
+    http2.closeStreamLocal(stream, lastWrite);
+  }
+
+  /** Releases the memory. Once flow control has the response, that is up to it. */
+  void release() {
+    frames.release();
+  }
+
+  @Override
+  public void error(ChannelHandlerContext ctx, Throwable cause) {
+    release();
+    if (stream.state() != Http2Stream.State.CLOSED) {
+      http2.onError(ctx, true, cause);
+    }
+  }
+
+  @Override
+  public boolean merge(ChannelHandlerContext ctx, Http2RemoteFlowController.FlowControlled next) {
+    return false;
+  }
+
+  /** Writes a response without a message, which gRPC calls trailers-only. */
+  static void writeStatus(DirectConnection connection, Http2Stream stream, Status status) {
+    ChannelHandlerContext ctx = connection.context();
+    Http2Headers headers =
+        new DefaultHttp2Headers().add(HEADERS).addInt(STATUS, status.getCode().value());
+    if (status.getDescription() != null) {
+      headers.add(MESSAGE, percentEncoded(status.getDescription()));
+    }
+    connection.http2().encoder().writeHeaders(ctx, stream.id(), headers, 0, true, ctx.newPromise());
+  }
+
+  private static String percentEncoded(String text) {
+    StringBuilder encoded = new StringBuilder();
+    for (byte each : text.getBytes(UTF_8)) {
+      if (each >= ' ' && each < '~' && each != '%') {
+        encoded.append((char) each);
+      } else {
+        encoded.append('%').append(ESCAPE.toHexDigits(each));
+      }
+    }
+    return encoded.toString();
+  }
+}

@@ -1,0 +1,66 @@
+package io.multiraft.node.etcd;
+
+import static io.multiraft.node.etcd.transport.Http2Client.framed;
+import static io.multiraft.node.etcd.transport.Http2Client.request;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.multiraft.node.etcd.transport.Http2Client;
+import io.multiraft.node.etcd.transport.Http2Client.Response;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which calls {@link EtcdServer} serves directly, and that they pass its checks. */
+class DirectMethodsTest {
+  private static final ByteString KEY = ByteString.copyFromUtf8("key");
+  private static final byte[] PUT =
+      framed(PutRequest.newBuilder().setKey(KEY).setValue(KEY).build().toByteArray());
+  private static final RangeRequest GET = RangeRequest.newBuilder().setKey(KEY).build();
+
+  private final InMemoryGroup other = new InMemoryGroup(2, "other");
+  private EtcdPort port;
+  private Http2Client client;
+
+  @BeforeEach
+  void start() throws Exception {
+    port = new EtcdPort(Optional.of("own.default"), 7_000, new InMemoryGroup(1, "own"), other);
+    client = new Http2Client(port.port());
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    client.close();
+    port.close();
+  }
+
+  /** grpc-java names the encodings that it accepts. */
+  private static boolean isDirect(Response response) {
+    return !response.headers().contains("grpc-accept-encoding");
+  }
+
+  @Test
+  void putsAndGetsOfOneKeyAreDirect() throws Exception {
+    Response put = client.call(1, request("Put"), PUT).response(1);
+    Response get = client.call(3, request("Range"), framed(GET.toByteArray())).response(3);
+    RangeRequest all = GET.toBuilder().setRangeEnd(ByteString.copyFromUtf8("z")).build();
+    Response range = client.call(5, request("Range"), framed(all.toByteArray())).response(5);
+
+    assertThat(isDirect(put)).isTrue();
+    assertThat(isDirect(get)).isTrue();
+    assertThat(isDirect(range)).isFalse();
+    assertThat(get.data()).containsSequence(KEY.toByteArray()).isEqualTo(range.data());
+  }
+
+  @Test
+  void directCallCannotLeaveTheGroupOfItsConnection() throws Exception {
+    Response refused =
+        client.call(1, request("Put").add("multiraft-group", "other"), PUT).response(1);
+
+    assertThat(refused.status()).startsWith("7 this connection is bound to group");
+    assertThat(other.appends).isZero();
+  }
+}
