@@ -20,7 +20,8 @@ final class CommandsPage {
           "--watch-progress-millis",
           "--snapshot-distance-entries",
           "--snapshot-distance-bytes",
-          "--lease-reads");
+          "--lease-reads",
+          "--event-loops");
 
   /** Help texts end with the environment variable that does the same. */
   private static final Pattern VARIABLE = Pattern.compile("(.*?) [\\[(]([A-Z0-9_]+)[\\])]\\.?");

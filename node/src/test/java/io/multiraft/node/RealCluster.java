@@ -143,8 +143,11 @@ final class RealCluster implements AutoCloseable {
             String.valueOf(electionTimeout.toMillis()),
             "--heartbeat-millis",
             String.valueOf(electionTimeout.toMillis() / 10)));
+    ProcessBuilder process = new ProcessBuilder(command);
+    // one and several on any machine; not an option, which the first release would refuse
+    process.environment().put("MULTIRAFT_EVENT_LOOPS", String.valueOf(node + 1));
     processes[node] =
-        new ProcessBuilder(command)
+        process
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile(node).toFile()))
             .start();

@@ -183,13 +183,21 @@ public record NodeConfig(
     private int heartbeatMillis = 100;
     private int shutdownTimeoutMillis = 20_000;
     private int requestTimeoutMillis = 7_000;
-    private int loopThreads =
-        Math.min(MAX_DEFAULT_THREADS, Runtime.getRuntime().availableProcessors());
-    private int applyThreads = Math.max(2, loopThreads);
+    private int loopThreads = defaultLoopThreads(Runtime.getRuntime().availableProcessors());
+    private int applyThreads =
+        Math.max(2, Math.min(MAX_DEFAULT_THREADS, Runtime.getRuntime().availableProcessors()));
     private SnapshotConfig snapshots = SnapshotConfig.DEFAULT;
     private PortLimits limits = PortLimits.DEFAULT;
     private boolean localReadsOpen;
     private boolean leaseReads;
+
+    /**
+     * Leaves a processor to the log's thread and the workers. With two processors, no request then
+     * changes from one loop to another, which costs more than a second loop gains.
+     */
+    static int defaultLoopThreads(int processors) {
+      return Math.max(1, Math.min(MAX_DEFAULT_THREADS, processors - 1));
+    }
 
     private Builder(Path dataDirectory, int nodeId, InetSocketAddress listen) {
       this.dataDirectory = dataDirectory;

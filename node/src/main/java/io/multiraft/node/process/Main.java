@@ -243,6 +243,15 @@ public final class Main implements Callable<Integer> {
   private boolean leaseReads;
 
   @Option(
+      names = "--event-loops",
+      paramLabel = "N",
+      defaultValue = "${env:MULTIRAFT_EVENT_LOOPS}",
+      description =
+          "Threads that serve connections and groups; default one less than the processors,"
+              + " from 1 to 8. [MULTIRAFT_EVENT_LOOPS]")
+  private Integer eventLoops;
+
+  @Option(
       names = "--group-ports",
       hidden = true,
       description = "For 'dev': a port for each group, beside the node's own.")
@@ -365,6 +374,9 @@ public final class Main implements Callable<Integer> {
       }
       if (plaintextPeers) {
         builder.plaintextPeers();
+      }
+      if (eventLoops != null) {
+        builder.threads(eventLoops, builder.build().applyThreads());
       }
       tls.config().ifPresent(builder::tls);
       return builder.build();

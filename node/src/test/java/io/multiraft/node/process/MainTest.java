@@ -37,6 +37,7 @@ class MainTest {
     "--listen=https://localhost:1, --tls-cert",
     "--advertise=:2379, the host is missing",
     "--default-group=Team A, <group>.<namespace>",
+    "--event-loops=0, at least one event loop",
     "--group-metrics=Team A, <group>.<namespace>",
   })
   void whatIsWrongIsNamed(String option, String cause) {

@@ -367,11 +367,9 @@ class DirectCallsTest {
     }
   }
 
-  /** Nothing would end such a call. An increment of 0 makes the server reset the stream. */
-  @ParameterizedTest
-  @ValueSource(bytes = {RST_STREAM, WINDOW_UPDATE})
-  void callThatIsResetBeforeItsMessageNeverStarts(byte frameType) throws Exception {
-    client.headers(1, put(), false).frame(frameType, 1, 0).ping();
+  @Test
+  void callThatIsCancelledBeforeItsMessageNeverStarts() throws Exception {
+    client.headers(1, put(), false).frame(RST_STREAM, 1, CANCEL).ping();
     assertThat(started).isEmpty();
   }
 
@@ -528,13 +526,29 @@ class DirectCallsTest {
     assertThat(served.request).isNotDone();
   }
 
-  @Test
-  void callEndsAtItsDeadlineAlsoIfTheClientDoesNotRead() throws Exception {
+  /** Starts call 1, whose response is more than the socket takes. */
+  private Served fillSocket() throws Exception {
     client.setting(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, 1 << 30);
     client.frame(WINDOW_UPDATE, 0, 1 << 30);
-    Served fillsSocket = start(1, put(), true);
-    fillsSocket.answer(response(32 << 20));
+    Served served = start(1, put(), true);
+    served.answer(response(32 << 20));
     next(DATA);
+    return served;
+  }
+
+  /** Nothing would end it. An increment of 0 makes the server reset the stream. */
+  @Test
+  void callThatTheServerResetsBeforeItsMessageNeverStarts() throws Exception {
+    fillSocket(); // so the stream stays open
+    client.headers(3, put(), false).frame(WINDOW_UPDATE, 3, 0);
+    start(5, put(), true);
+    start(7, put(), true);
+    assertThat(started).isEmpty();
+  }
+
+  @Test
+  void callEndsAtItsDeadlineAlsoIfTheClientDoesNotRead() throws Exception {
+    Served fillsSocket = fillSocket();
     Served served = start(3, put().add("grpc-timeout", "500m"), true);
     assertThat(served.end.get()).isEqualTo("cancelled");
     assertThat(fillsSocket.end).isNotDone();

@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -45,12 +44,9 @@ class ProposalQueueTest {
   }
 
   private Reason reason(PendingProposal proposal) {
-    try {
-      results.get(proposal).join();
-      throw new AssertionError("completed");
-    } catch (CompletionException e) {
-      return ((RaftException) e.getCause()).reason();
-    }
+    assertThat(results.get(proposal)).isCompletedExceptionally();
+    return ((RaftException) results.get(proposal).handle((result, failure) -> failure).join())
+        .reason();
   }
 
   @Test
