@@ -328,7 +328,8 @@ public record NodeConfig(
     /**
      * Sets the numbers of threads.
      *
-     * @param loops event loops, shared by connections and groups
+     * @param loops event loops, shared by connections and groups; by default one less than the
+     *     processors, from 1 to 8
      * @param apply threads that apply committed entries
      */
     public Builder threads(int loops, int apply) {
