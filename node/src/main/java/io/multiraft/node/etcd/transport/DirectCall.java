@@ -82,8 +82,7 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
         listener.onHalfClose();
       }
     } catch (Throwable t) {
-      LOG.error("Client request failed", t);
-      close(Status.UNKNOWN.withDescription("Application error processing RPC"), new Metadata());
+      fail(t);
     } finally {
       context.detach(before);
     }
@@ -107,10 +106,22 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
   @Override
   public void close(Status outcome, Metadata trailers) {
     requireEmpty(trailers);
-    DirectResponse encoded =
-        outcome.isOk() && answer != null ? new DirectResponse(connection, stream, answer) : null;
+    R message = outcome.isOk() ? answer : null;
     answer = null;
-    connection.write(() -> respond(outcome, encoded));
+    try {
+      DirectResponse encoded =
+          message == null ? null : new DirectResponse(connection, stream, message);
+      connection.write(() -> respond(outcome, encoded));
+    } catch (RuntimeException | OutOfMemoryError e) { // outside the heap
+      fail(e);
+    }
+  }
+
+  /** Ends the call as grpc-java does when a service throws. */
+  private void fail(Throwable cause) {
+    LOG.error("Client request failed", cause);
+    Status unknown = Status.UNKNOWN.withDescription("Application error processing RPC");
+    connection.write(() -> respond(unknown, null));
   }
 
   private static void requireEmpty(Metadata metadata) {

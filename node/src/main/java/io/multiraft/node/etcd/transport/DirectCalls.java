@@ -162,7 +162,7 @@ public final class DirectCalls extends Http2FrameListenerDecorator {
     }
   }
 
-  /** Passes on the calls whose message has not come: grpc-java bounds how long they wait. */
+  /** Passes on the calls whose message has not come: only then are they counted. */
   private final class EndOfRead extends ChannelInboundHandlerAdapter {
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {

@@ -48,7 +48,8 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
       ReadOnlyHttp2Headers.trailers(true, STATUS, AsciiString.cached("0"));
 
   /** The same in HPACK, as a literal that is not added to the table (RFC 7541, section 6.2.2). */
-  private static final byte[] ENCODED_TRAILERS = "\0\13grpc-status\0010".getBytes(US_ASCII);
+  private static final byte[] ENCODED_TRAILERS =
+      ("\0" + (char) STATUS.length() + STATUS + (char) 1 + "0").getBytes(US_ASCII);
 
   private static final HexFormat ESCAPE = HexFormat.of().withUpperCase();
 

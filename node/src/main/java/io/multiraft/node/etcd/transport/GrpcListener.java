@@ -27,13 +27,6 @@ public final class GrpcListener extends AbstractServerChannel {
   /**
    * Takes over a connection whose next bytes are the HTTP/2 preface. Called on its event loop.
    * Bytes that arrive before grpc-java's handlers are installed are kept for them.
-   */
-  public void accept(Channel connection) {
-    accept(connection, () -> {});
-  }
-
-  /**
-   * Like {@link #accept(Channel)}.
    *
    * @param installed runs when the connection has grpc-java's handlers, before they get any bytes
    */

@@ -28,6 +28,8 @@ import io.multiraft.node.etcd.transport.Http2Client.Frame;
 import io.multiraft.node.etcd.transport.Http2Client.Response;
 import io.multiraft.node.port.EventLoopGroups;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.AbstractByteBufAllocator;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -78,6 +80,29 @@ class DirectCallsTest {
   private final UnpooledByteBufAllocator memory = new UnpooledByteBufAllocator(true);
   private Server server;
   private Http2Client client;
+
+  /** Has no room for very large buffers. */
+  private final class LimitedMemory extends AbstractByteBufAllocator {
+    static final int MAX_BYTES = 40 << 20;
+
+    @Override
+    protected ByteBuf newHeapBuffer(int bytes, int maxBytes) {
+      return memory.heapBuffer(bytes, maxBytes);
+    }
+
+    @Override
+    protected ByteBuf newDirectBuffer(int bytes, int maxBytes) {
+      if (bytes > MAX_BYTES) {
+        throw new OutOfMemoryError("no direct memory, as the test has asked for");
+      }
+      return memory.directBuffer(bytes, maxBytes);
+    }
+
+    @Override
+    public boolean isDirectBufferPooled() {
+      return false;
+    }
+  }
 
   /** A call as the service sees it. The test answers it. */
   private static final class Served extends ServerCall.Listener<PutRequest> {
@@ -156,7 +181,7 @@ class DirectCallsTest {
             .channelFactory(() -> listener)
             .bossEventLoopGroup(loops)
             .workerEventLoopGroup(new RegisteredChannels(loops))
-            .withChildOption(ChannelOption.ALLOCATOR, memory)
+            .withChildOption(ChannelOption.ALLOCATOR, new LimitedMemory())
             .directExecutor()
             .addStreamTracerFactory(observer)
             .addService(
@@ -177,7 +202,7 @@ class DirectCallsTest {
         new ServerBootstrap()
             .group(loops)
             .channel(EventLoopGroups.serverChannelType(loops))
-            .childOption(ChannelOption.ALLOCATOR, memory)
+            .childOption(ChannelOption.ALLOCATOR, new LimitedMemory())
             .childHandler(
                 new ChannelInitializer<Channel>() {
                   @Override
@@ -276,6 +301,14 @@ class DirectCallsTest {
     client.call(1, put(), framed(REQUEST.toBuilder().setIgnoreLease(true).build().toByteArray()));
     assertThat(client.response(1).status()).isEqualTo("2 Application error processing RPC");
     assertThat(started.take().end.get()).isEqualTo("completed");
+    assertThat(observed.take()).isEqualTo(Status.Code.UNKNOWN);
+    assertAnswered(3, start(3, put(), true), response(10));
+  }
+
+  @Test
+  void responseWithoutMemoryEndsOnlyItsCall() throws Exception {
+    start(1, put(), true).answer(response(LimitedMemory.MAX_BYTES));
+    assertThat(client.response(1).status()).startsWith("2 ");
     assertThat(observed.take()).isEqualTo(Status.Code.UNKNOWN);
     assertAnswered(3, start(3, put(), true), response(10));
   }
