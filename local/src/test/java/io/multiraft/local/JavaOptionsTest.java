@@ -26,7 +26,7 @@ class JavaOptionsTest {
     NODE + ", MaxRAMPercentage, 50.0",
     NODE + ", ExitOnOutOfMemoryError, true",
     NODE + ", UseTransparentHugePages, true",
-    NODE + ", InlineSmallCode, 500",
+    NODE + ", InlineSmallCode, 1200",
     "../operator/src/main/jib/usr/bin/multiraft-operator, MaxRAMPercentage, 60.0",
     "../operator/src/main/jib/usr/bin/multiraft-operator, TieredStopAtLevel, 1",
     "../operator/src/main/jib/usr/bin/multiraft-uninstall, TieredStopAtLevel, 1",
