@@ -51,7 +51,7 @@ public final class ManyGroups {
    * Measures, and prints the results.
    *
    * @param args number of groups, seconds to measure them idle, JVM options of the nodes (quoted),
-   *     how many nodes are killed, one after another
+   *     how often the node that leads most groups is killed
    */
   public static void main(String[] args) throws Exception {
     Path directory = Files.createTempDirectory("many-groups");
@@ -63,7 +63,7 @@ public final class ManyGroups {
           new ManyGroups(Integer.parseInt(args[0]), Integer.parseInt(args[1]), directory, cluster);
       many.measure();
       for (int kill = 0; kill < (args.length > 3 ? Integer.parseInt(args[3]) : 1); kill++) {
-        many.killAndRestart(kill % NODES);
+        many.killAndRestart(many.leaderOfMost());
       }
     }
   }
@@ -247,6 +247,17 @@ public final class ManyGroups {
                 free.release();
               }
             });
+  }
+
+  /** The first node to create a group tends to lead it, so their shares differ from run to run. */
+  private int leaderOfMost() throws Exception {
+    int most = 0;
+    for (int node = 1; node < NODES; node++) {
+      if (metric(node, "multiraft_groups_led") > metric(most, "multiraft_groups_led")) {
+        most = node;
+      }
+    }
+    return most;
   }
 
   private void killAndRestart(int node) throws Exception {
