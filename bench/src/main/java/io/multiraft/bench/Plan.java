@@ -1,8 +1,9 @@
 package io.multiraft.bench;
 
-import io.multiraft.bench.load.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What a run does.
@@ -21,54 +22,59 @@ record Plan(
     int millis,
     int warmUpMillis,
     String serverJavaOptions) {
-  /** Systems that take turns: all of them are in memory until the last is done. */
-  record Section(int groups, List<SystemKind> systems, List<Sheet> sheets) {
-    List<Sheet> sheets(SystemKind system) {
-      return sheets.stream().filter(sheet -> sheet.systems().contains(system)).toList();
-    }
-
-    List<Request> requests(SystemKind system) {
-      return sheets(system).stream().map(Sheet::request).distinct().toList();
+  /** A system with so many groups, and what it does in each of its turns. */
+  record Setup(SystemKind system, int groups, List<Sheet> sheets) {
+    /** Such as {@code 100 groups}. */
+    String work() {
+      return groups == 1 ? "1 group" : groups + " groups";
     }
   }
 
+  /** Setups that take turns: all of them are in memory until the last is done. */
+  record Section(List<Setup> setups) {}
+
   /**
-   * With one group, servers for etcd's clients take turns, then libraries do. With many groups a
-   * server can take gigabytes, so each system is alone.
+   * With one group, servers for etcd's clients take turns. Then libraries do, Multiraft's also with
+   * many groups, since that is compared with one. Other systems with many groups can take
+   * gigabytes, so each is alone.
    */
   List<Section> sections() {
-    List<Section> sections = new ArrayList<>();
-    for (int groups : sheets.stream().map(Sheet::groups).distinct().toList()) {
-      List<Sheet> with = sheets.stream().filter(sheet -> sheet.groups() == groups).toList();
-      List<SystemKind> doing =
-          systems.stream()
-              .filter(system -> with.stream().anyMatch(sheet -> sheet.systems().contains(system)))
-              .toList();
-      if (groups == 1) {
-        sections.add(
-            new Section(1, doing.stream().filter(Sheet.ETCD_API::contains).toList(), with));
-        sections.add(
-            new Section(
-                1,
-                doing.stream().filter(system -> !Sheet.ETCD_API.contains(system)).toList(),
-                with));
+    List<Setup> servers = new ArrayList<>();
+    List<Setup> libraries = new ArrayList<>();
+    List<List<Setup>> sections = new ArrayList<>(List.of(servers, libraries));
+    for (Setup setup : setups()) {
+      if (setup.groups() > 1 && setup.system() != SystemKind.LIBRARY) {
+        sections.add(List.of(setup));
+      } else if (Sheet.ETCD_API.contains(setup.system())) {
+        servers.add(setup);
       } else {
-        doing.forEach(system -> sections.add(new Section(groups, List.of(system), with)));
+        libraries.add(setup);
       }
     }
-    return sections.stream().filter(section -> !section.systems().isEmpty()).toList();
+    return sections.stream().filter(setups -> !setups.isEmpty()).map(Section::new).toList();
+  }
+
+  private List<Setup> setups() {
+    List<Setup> setups = new ArrayList<>();
+    for (SystemKind system : systems) {
+      sheets.stream()
+          .filter(sheet -> sheet.systems().contains(system))
+          .collect(Collectors.groupingBy(Sheet::groups, TreeMap::new, Collectors.toList()))
+          .forEach((groups, work) -> setups.add(new Setup(system, groups, work)));
+    }
+    return setups;
   }
 
   /**
    * Java compiles what runs often, and etcd has nothing to compile. A library with many groups
    * needs longest: it has no AOT cache, and the compiler shares the processors with more work.
    */
-  long warmUpMillis(SystemKind system, Section section) {
-    long millis = (long) warmUpMillis * section.requests(system).size();
-    if (system == SystemKind.ETCD) {
+  long warmUpMillis(Setup setup) {
+    long millis = warmUpMillis * setup.sheets().stream().map(Sheet::request).distinct().count();
+    if (setup.system() == SystemKind.ETCD) {
       return millis / 10;
     }
-    return section.groups() > 1 && system != SystemKind.MULTIRAFT ? 2 * millis : millis;
+    return setup.groups() > 1 && setup.system() != SystemKind.MULTIRAFT ? 2 * millis : millis;
   }
 
   /** The systems whose first minute is measured. */

@@ -25,6 +25,7 @@ final class Report {
     report.comparison(List.of(SystemKind.MULTIRAFT, SystemKind.ETCD));
     report.comparison(
         List.of(SystemKind.LIBRARY, SystemKind.SINGLE, SystemKind.JRAFT, SystemKind.RATIS));
+    report.manyGroups();
     report.coldStarts();
     report.costs();
     report.servers();
@@ -88,6 +89,28 @@ final class Report {
     OptionalDouble p50 = results.median(sheet, system, round -> round.load().p50Nanos() / 1e6);
     OptionalDouble p99 = results.median(sheet, system, round -> round.load().p99Nanos() / 1e6);
     return p50.isEmpty() ? "" : text("%.2f", p50) + "; " + text("%.2f", p99);
+  }
+
+  /** The library with many groups, compared with its turns with one. */
+  private void manyGroups() {
+    List<List<String>> rows = new ArrayList<>();
+    for (Sheet sheet : Sheet.ALL) {
+      OptionalDouble many = libraryThroughput(sheet);
+      OptionalDouble one = libraryThroughput(sheet.withOneGroup());
+      if (sheet.groups() > 1 && many.isPresent() && one.isPresent()) {
+        double percent = 100 * many.getAsDouble() / one.getAsDouble();
+        rows.add(List.of(sheet.title(), format("%.0f %%", percent)));
+      }
+    }
+    if (!rows.isEmpty()) {
+      header(1, List.of(SystemKind.LIBRARY.title(), "of the requests to one group"));
+      rows.forEach(this::row);
+      line("");
+    }
+  }
+
+  private OptionalDouble libraryThroughput(Sheet sheet) {
+    return results.median(sheet, SystemKind.LIBRARY, round -> round.load().requestsPerSecond());
   }
 
   private void coldStarts() {

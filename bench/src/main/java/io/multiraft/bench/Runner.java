@@ -9,8 +9,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -60,27 +62,26 @@ final class Runner {
   }
 
   private void run(Plan.Section section) throws IOException, InterruptedException {
-    List<Cluster> clusters = new ArrayList<>();
-    String work = section.groups() == 1 ? "1 group" : section.groups() + " groups";
+    Map<Plan.Setup, Cluster> clusters = new LinkedHashMap<>();
     try {
-      for (SystemKind kind : section.systems()) {
-        attempt(kind, work, () -> clusters.add(start(kind, section)));
+      for (Plan.Setup setup : section.setups()) {
+        attempt(setup.system(), setup.work(), () -> clusters.put(setup, start(setup, section)));
       }
       for (int round = 0; round < plan.rounds(); round++) {
-        List<Cluster> turns = new ArrayList<>(clusters);
+        List<Plan.Setup> turns = new ArrayList<>(clusters.keySet());
         Collections.rotate(turns, -round); // each round another system begins
-        for (Cluster cluster : turns) {
-          if (!attempt(cluster.kind(), work, () -> takeTurn(cluster, section))) {
-            clusters.remove(cluster);
-            cluster.close();
+        for (Plan.Setup setup : turns) {
+          Cluster cluster = clusters.get(setup);
+          if (!attempt(setup.system(), setup.work(), () -> takeTurn(cluster, setup, section))) {
+            clusters.remove(setup).close();
           }
         }
       }
-      for (Cluster cluster : clusters) {
-        attempt(cluster.kind(), work, () -> verify(cluster));
+      for (Plan.Setup setup : clusters.keySet()) {
+        attempt(setup.system(), setup.work(), () -> verify(clusters.get(setup)));
       }
     } finally {
-      for (Cluster cluster : clusters) {
+      for (Cluster cluster : clusters.values()) {
         cluster.close();
       }
     }
@@ -103,17 +104,18 @@ final class Runner {
     }
   }
 
-  private Cluster start(SystemKind kind, Plan.Section section)
+  private Cluster start(Plan.Setup setup, Plan.Section section)
       throws IOException, InterruptedException {
-    Cluster cluster = start(kind, section.groups());
+    SystemKind kind = setup.system();
+    Cluster cluster = start(kind, setup.groups());
     try {
       long millis = cluster.startMillis();
       ProcessStats server = cluster.largestServer();
       results.add(
           new Finding.Started(
-              kind, section.groups(), millis, server.residentBytes(), server.threads()));
-      say("%s, groups: %d, started in %d ms", kind.title(), section.groups(), millis);
-      warmUp(cluster, section);
+              kind, setup.groups(), millis, server.residentBytes(), server.threads()));
+      say("%s, groups: %d, started in %d ms", kind.title(), setup.groups(), millis);
+      warmUp(cluster, setup);
       makeRoom(cluster, section);
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
@@ -131,13 +133,12 @@ final class Runner {
    * With turns like those that are measured. Java compiles a method again when it takes a branch
    * for the first time, as it does for single requests or for a group that wakes up.
    */
-  private void warmUp(Cluster cluster, Plan.Section section)
-      throws IOException, InterruptedException {
-    long millis = plan.warmUpMillis(cluster.kind(), section);
+  private void warmUp(Cluster cluster, Plan.Setup setup) throws IOException, InterruptedException {
+    long millis = plan.warmUpMillis(setup);
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     int turns = 0;
     for (; System.nanoTime() < end; turns++) {
-      for (Sheet sheet : section.sheets(cluster.kind())) {
+      for (Sheet sheet : setup.sheets()) {
         cluster.run(sheet, plan.millis());
       }
       if (turns < WARM_UP_PAUSES) {
@@ -148,9 +149,9 @@ final class Runner {
     say("%s: warmed up with %d turns", cluster.kind().title(), turns);
   }
 
-  private void takeTurn(Cluster cluster, Plan.Section section)
+  private void takeTurn(Cluster cluster, Plan.Setup setup, Plan.Section section)
       throws IOException, InterruptedException {
-    for (Sheet sheet : section.sheets(cluster.kind())) {
+    for (Sheet sheet : setup.sheets()) {
       Finding.Round round = cluster.run(sheet, plan.millis());
       results.add(round);
       say(
@@ -168,7 +169,7 @@ final class Runner {
   /** What a system still has to do must not take the processors from the next. */
   private void makeRoom(Cluster cluster, Plan.Section section)
       throws IOException, InterruptedException {
-    if (section.systems().size() > 1 && !cluster.rest()) {
+    if (section.setups().size() > 1 && !cluster.rest()) {
       say("%s: still busy while the next system is measured", cluster.kind().title());
     }
   }

@@ -37,6 +37,14 @@ record Sheet(String name, Request request, int groups, int outstanding, Set<Syst
           new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(LIBRARY, JRAFT)),
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
 
+  /** The same work for one group. */
+  Sheet withOneGroup() {
+    return ALL.stream()
+        .filter(one -> one.groups == 1 && one.request == request && one.outstanding == outstanding)
+        .findFirst()
+        .orElseThrow();
+  }
+
   /** Such as {@code puts, 100 groups, 512 outstanding}. */
   String title() {
     return String.format(

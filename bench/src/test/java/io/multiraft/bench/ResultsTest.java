@@ -49,6 +49,25 @@ class ResultsTest {
   }
 
   @Test
+  void manyGroupsAreComparedWithOneThatHasAsManyOutstanding() throws Exception {
+    for (Sheet sheet : Sheet.ALL) {
+      long requests = sheet.groups() == 1 ? 100L * sheet.outstanding() : 25_600;
+      if (sheet.systems().contains(SystemKind.LIBRARY)) {
+        results.add(FindingRounds.of(sheet, SystemKind.LIBRARY, requests, 10));
+      }
+    }
+
+    assertThat(Report.of(results))
+        .contains(
+            """
+            | Multiraft (library) | of the requests to one group |
+            | --- | ---: |
+            | puts, 100 groups, 512 outstanding | 50 % |
+            | puts, 1,000 groups, 1,024 outstanding | 25 % |
+            """);
+  }
+
+  @Test
   void aFileGivesTheSameTablesAndCanBeContinued() throws Exception {
     Results read = Results.open(directory.resolve("results.json"));
     assertThat(Report.of(read)).isEqualTo(Report.of(results));
