@@ -134,7 +134,7 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
    * @param encoded null if there is no message
    */
   private void respond(Status outcome, DirectResponse encoded) {
-    if (status != null || ended || stream.isResetSent()) {
+    if (status != null || ended) {
       if (encoded != null) {
         encoded.release();
       }
@@ -155,7 +155,6 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
     }
   }
 
-  /** Ends the call at once: the stream closes only when the client reads. */
   private void reset() {
     if (!ended && !isAnswered()) {
       end(Status.DEADLINE_EXCEEDED);

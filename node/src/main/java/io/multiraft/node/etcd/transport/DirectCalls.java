@@ -30,7 +30,7 @@ public final class DirectCalls extends Http2FrameListenerDecorator {
   static final int MESSAGE_HEADER_BYTES = 5;
 
   /** Clients send the message soon after the headers, so the search for these is short. */
-  private static final int MAX_HELD = 64;
+  static final int MAX_HELD = 64;
 
   /** Headers that wait for their message. */
   private record Held(int streamId, Http2Headers headers, DirectRequest request) {}
@@ -149,7 +149,7 @@ public final class DirectCalls extends Http2FrameListenerDecorator {
 
   private void passOn(Held call) throws Http2Exception {
     Http2Stream stream = stream(call);
-    if (stream != null && !stream.isResetSent()) { // else grpc-java would never learn of its end
+    if (stream != null) { // else it was reset, and grpc-java would never learn of its end
       super.onHeadersRead(
           connection.context(),
           call.streamId(),

@@ -1,7 +1,10 @@
 package io.multiraft.node.etcd.transport;
 
 import io.grpc.Attributes;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
@@ -20,6 +23,7 @@ final class DirectConnection {
   private final Http2ConnectionHandler http2;
   private final Attributes attributes;
   private final Http2Connection.PropertyKey onClosed;
+  private final ChannelFutureListener closeOnFailure = this::closeIfFailed;
   private final Queue<Runnable> writes = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -40,7 +44,7 @@ final class DirectConnection {
                 Runnable listener = stream.removeProperty(onClosed);
                 if (listener != null) {
                   listener.run();
-                  closeIfLast(stream);
+                  reportIfGoingAway(stream);
                 }
               }
             });
@@ -50,7 +54,7 @@ final class DirectConnection {
    * When grpc-java gives a connection up, it closes the streams that it does not know without
    * telling Netty's handler, which would wait for them for ever.
    */
-  private void closeIfLast(Http2Stream closed) {
+  private void reportIfGoingAway(Http2Stream closed) {
     if (http2.connection().goAwaySent()) {
       write(() -> http2.closeStream(closed, context.newSucceededFuture()));
     }
@@ -66,6 +70,20 @@ final class DirectConnection {
 
   Attributes attributes() {
     return attributes;
+  }
+
+  /**
+   * Returns a promise for a frame that does not pass Netty's encoder. If it is lost, the connection
+   * closes: the client would misread what follows.
+   */
+  ChannelPromise newPromise() {
+    return context.newPromise().addListener(closeOnFailure);
+  }
+
+  private void closeIfFailed(ChannelFuture written) {
+    if (!written.isSuccess() && context.channel().isActive()) {
+      http2.onError(context, true, written.cause());
+    }
   }
 
   /** Runs the listener when the stream closes, for whatever reason. On the event loop. */

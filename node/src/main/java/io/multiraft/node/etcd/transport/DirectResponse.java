@@ -53,6 +53,7 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
 
   private static final HexFormat ESCAPE = HexFormat.of().withUpperCase();
 
+  private final DirectConnection connection;
   private final Http2ConnectionHandler http2;
   private final Http2Stream stream;
 
@@ -65,6 +66,7 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
 
   /** Encodes the message. Any thread; all else is for the event loop. */
   DirectResponse(DirectConnection connection, Http2Stream stream, MessageLite message) {
+    this.connection = connection;
     this.http2 = connection.http2();
     this.stream = stream;
     int length = message.getSerializedSize();
@@ -103,20 +105,20 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
   public void write(ChannelHandlerContext ctx, int allowedBytes) {
     Http2FrameWriter writer = http2.encoder().frameWriter();
     if (writtenBytes == 0) {
-      writer.writeHeaders(ctx, stream.id(), HEADERS, 0, false, ctx.newPromise());
+      writer.writeHeaders(ctx, stream.id(), HEADERS, 0, false, connection.newPromise());
       stream.headersSent(false);
     }
     int count = Math.min(allowedBytes, size());
     int offset = FRAME_HEADER_LENGTH + writtenBytes;
     writtenBytes += count;
     if (count == dataBytes && count <= Http2CodecUtil.MAX_FRAME_SIZE_LOWER_BOUND) {
-      lastWrite = ctx.write(frames.retain());
+      lastWrite = ctx.write(frames.retain(), connection.newPromise());
       return;
     }
     ByteBuf part = frames.retainedSlice(offset, count);
-    writer.writeData(ctx, stream.id(), part, 0, false, ctx.newPromise());
+    writer.writeData(ctx, stream.id(), part, 0, false, connection.newPromise());
     if (size() == 0) {
-      lastWrite = writer.writeHeaders(ctx, stream.id(), TRAILERS, 0, true, ctx.newPromise());
+      lastWrite = writer.writeHeaders(ctx, stream.id(), TRAILERS, 0, true, connection.newPromise());
     }
   }
 

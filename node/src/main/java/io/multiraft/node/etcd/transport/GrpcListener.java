@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.DefaultChannelConfig;
 import io.netty.channel.EventLoop;
 import io.netty.channel.local.LocalAddress;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
@@ -57,11 +58,20 @@ public final class GrpcListener extends AbstractServerChannel {
         .execute(
             () -> {
               if (connection.pipeline().context(early) != null) { // null if closed
+                limit(connection.pipeline().get(Http2ConnectionHandler.class));
                 installed.run();
                 connection.pipeline().remove(early);
                 connection.config().setAutoRead(true);
               }
             });
+  }
+
+  /** Bounds what a client can make the server keep by not reading. */
+  private static void limit(Http2ConnectionHandler http2) {
+    if (http2 != null) { // null if closed
+      http2.connection().remote().maxActiveStreams(StreamLimit.MAX_UNCONFIRMED_STREAMS);
+      ImmediateResets.install(http2);
+    }
   }
 
   @Override

@@ -12,7 +12,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -35,9 +34,6 @@ public final class RequestMemoryLimit {
    * of their group is full first.
    */
   public static final long MAX_BYTES = 64 << 20;
-
-  /** Clients keep to the limit of streams. One that never confirms it must not hold more calls. */
-  static final int MAX_SHORT_CALLS = 16 * StreamLimit.MAX_SHORT_CALLS;
 
   private static final Status FULL =
       Status.RESOURCE_EXHAUSTED.withDescription(
@@ -64,7 +60,6 @@ public final class RequestMemoryLimit {
 
   private final StreamLimit streams;
   private final AtomicLong bytes = new AtomicLong();
-  private final AtomicInteger shortCalls = new AtomicInteger();
 
   /**
    * @param streams is told of long-running calls
@@ -80,12 +75,9 @@ public final class RequestMemoryLimit {
         method == LockGrpc.getLockMethod() || method == ElectionGrpc.getCampaignMethod();
     boolean isShort = method.getType() == MethodDescriptor.MethodType.UNARY && !waits;
     int callBytes = isShort ? 0 : waits ? WAITING_CALL_BYTES : CALL_BYTES;
-    if (isShort && shortCalls.incrementAndGet() > MAX_SHORT_CALLS) {
-      shortCalls.decrementAndGet();
-      return refuse(call);
-    }
     if (!tryReserve(callBytes)) {
-      return refuse(call);
+      call.close(FULL, new Metadata());
+      return new ServerCall.Listener<>() {};
     }
     if (!isShort) {
       streams.longCallStarted();
@@ -98,11 +90,6 @@ public final class RequestMemoryLimit {
                 Context.current().withValue(CURRENT, this), call, headers, next),
         callBytes,
         isShort);
-  }
-
-  private static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call) {
-    call.close(FULL, new Metadata());
-    return new ServerCall.Listener<>() {};
   }
 
   /** Reserves memory if there is enough; it must be released later. */
@@ -175,9 +162,7 @@ public final class RequestMemoryLimit {
 
     private void end() {
       release(reservedBytes);
-      if (isShort) {
-        shortCalls.decrementAndGet();
-      } else {
+      if (!isShort) {
         streams.longCallEnded();
       }
     }

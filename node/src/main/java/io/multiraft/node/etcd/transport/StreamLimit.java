@@ -18,6 +18,12 @@ public final class StreamLimit {
   /** The initial limit of a connection. */
   public static final int MAX_SHORT_CALLS = 1_024;
 
+  /**
+   * Netty enforces a limit only once the client has confirmed it. Until then a client may open
+   * streams without knowing of it.
+   */
+  static final int MAX_UNCONFIRMED_STREAMS = 16 * MAX_SHORT_CALLS;
+
   /** The limit is adjusted in steps, to send few SETTINGS frames. */
   static final int STEP = 256;
 

@@ -31,11 +31,14 @@ public final class WriteCoalescer extends ChannelOutboundHandlerAdapter {
       ctx.write(message, promise);
       return;
     }
-    if (pending == null) {
-      pending = ctx.alloc().directBuffer(BUFFER_BYTES);
+    try {
+      if (pending == null) {
+        pending = ctx.alloc().directBuffer(BUFFER_BYTES);
+      }
+      pending.writeBytes(buffer);
+    } finally {
+      buffer.release(); // also without memory: then Netty fails the promise
     }
-    pending.writeBytes(buffer);
-    buffer.release();
     if (!promise.isVoid()) {
       promises.add(promise);
     }

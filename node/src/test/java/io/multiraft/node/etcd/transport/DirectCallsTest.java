@@ -32,8 +32,11 @@ import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.local.LocalAddress;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -41,6 +44,7 @@ import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Flags;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
@@ -52,6 +56,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +83,7 @@ class DirectCallsTest {
   private final BlockingQueue<Served> started = new LinkedBlockingQueue<>();
   private final BlockingQueue<Status.Code> observed = new LinkedBlockingQueue<>();
   private final UnpooledByteBufAllocator memory = new UnpooledByteBufAllocator(true);
+  private final AtomicBoolean nextWriteFails = new AtomicBoolean();
   private Server server;
   private Http2Client client;
 
@@ -101,6 +107,19 @@ class DirectCallsTest {
     @Override
     public boolean isDirectBufferPooled() {
       return false;
+    }
+  }
+
+  /** Fails a write, as handlers without memory do. That leaves the channel open. */
+  private final class FailingWrites extends ChannelOutboundHandlerAdapter {
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+      if (nextWriteFails.getAndSet(false)) {
+        ReferenceCountUtil.release(message);
+        promise.setFailure(new OutOfMemoryError("no direct memory, as the test has asked for"));
+      } else {
+        ctx.write(message, promise);
+      }
     }
   }
 
@@ -207,7 +226,9 @@ class DirectCallsTest {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    channel.pipeline().addLast(new WriteCoalescer(), new DelayedPings());
+                    channel
+                        .pipeline()
+                        .addLast(new WriteCoalescer(), new DelayedPings(), new FailingWrites());
                     listener.accept(
                         channel, () -> DirectCalls.install(channel, Attributes.EMPTY, methods));
                   }
@@ -303,6 +324,17 @@ class DirectCallsTest {
     assertThat(started.take().end.get()).isEqualTo("completed");
     assertThat(observed.take()).isEqualTo(Status.Code.UNKNOWN);
     assertAnswered(3, start(3, put(), true), response(10));
+  }
+
+  /** Without the lost frame the client would misread all that follow. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void failedWriteClosesTheConnection(boolean direct) throws Exception {
+    Served served = start(1, put(), direct);
+    client.ping();
+    nextWriteFails.set(true);
+    served.answer(response(10));
+    client.awaitEnd();
   }
 
   @Test
@@ -572,11 +604,54 @@ class DirectCallsTest {
   /** Nothing would end it. An increment of 0 makes the server reset the stream. */
   @Test
   void callThatTheServerResetsBeforeItsMessageNeverStarts() throws Exception {
-    fillSocket(); // so the stream stays open
+    fillSocket(); // so RST_STREAM is not written
     client.headers(3, put(), false).frame(WINDOW_UPDATE, 3, 0);
     start(5, put(), true);
     start(7, put(), true);
     assertThat(started).isEmpty();
+  }
+
+  /** The limit of unread responses no longer counts a call that has ended. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void responseIsReleasedAtItsDeadlineAlsoIfTheClientDoesNotRead(boolean direct) throws Exception {
+    int valueBytes = 4 << 20;
+    fillSocket();
+    long before = usedMemory();
+    Served served = start(3, put().add("grpc-timeout", "500m"), direct);
+    served.answer(response(valueBytes));
+    served.end.get();
+    start(5, put(), true); // the event loop has done with the other call
+
+    assertThat(usedMemory() - before).isLessThan(valueBytes / 2);
+  }
+
+  private long usedMemory() {
+    return memory.metric().usedDirectMemory() + memory.metric().usedHeapMemory();
+  }
+
+  /** This client never confirms the limit that the server has sent. */
+  @Test
+  void streamsAreLimitedFromTheStart() throws Exception {
+    for (int i = 0; i <= StreamLimit.MAX_UNCONFIRMED_STREAMS; i++) {
+      client.call(2 * i + 1, put(), MESSAGE);
+    }
+
+    Frame refusal = next(RST_STREAM);
+    assertThat(refusal.streamId()).isEqualTo(2 * StreamLimit.MAX_UNCONFIRMED_STREAMS + 1);
+    assertThat(ByteBuffer.wrap(refusal.payload()).getInt())
+        .isEqualTo(Http2Error.REFUSED_STREAM.code());
+  }
+
+  @Test
+  void onlySoManyHeadersWaitForTheirMessage() throws Exception {
+    int last = 2 * DirectCalls.MAX_HELD + 1;
+    for (int streamId = 1; streamId <= last; streamId += 2) {
+      client.headers(streamId, put().add("token", String.valueOf(streamId)), false);
+    }
+    client.flush();
+
+    assertThat(started.take().headers.get(CallHeaders.TOKEN)).isEqualTo(String.valueOf(last));
   }
 
   @Test
