@@ -348,7 +348,7 @@ public final class Main implements Callable<Integer> {
         });
   }
 
-  private NodeConfig config() {
+  NodeConfig config() {
     int id = nodeId();
     HostPort address = address("--listen", listen);
     HostPort reached =

@@ -64,6 +64,15 @@ class MainTest {
     assertThat(config.distanceGrows()).isEqualTo(grows);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 11})
+  void nodeHasTheEventLoopsThatAreGiven(int loops) {
+    Main main = new Main();
+    new CommandLine(main).parseArgs("--data=d", "--node-id=1", "--event-loops=" + loops);
+
+    assertThat(main.config().loopThreads()).isEqualTo(loops);
+  }
+
   private static Object valueOf(CommandLine command, String option, String... arguments) {
     command.parseArgs(arguments);
     return command.getCommandSpec().findOption(option).getValue();

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** What the direct calls of a connection share. Those that write in one turn flush once. */
 final class DirectConnection {
   /** Then the event loop serves others. */
-  private static final int MAX_WRITES_PER_FLUSH = 1_024;
+  static final int MAX_WRITES_PER_FLUSH = 1_024;
 
   private final ChannelHandlerContext context;
   private final Http2ConnectionHandler http2;
