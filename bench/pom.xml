@@ -89,6 +89,13 @@
     <finalName>multiraft-bench</finalName>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- What a request costs depends on the number of event loops, and that on the processors. -->
+          <argLine>${tests.jvm} -XX:ActiveProcessorCount=2</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -12,10 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What a request may cost at most, where that depends little on the machine: three nodes and the
- * client run in this process. The limits are half above what was counted on a quiet machine, as
- * threads of a busy one go to sleep more often. What nodes do by the clock, such as heartbeats,
- * weighs more the slower the machine is, so a round above the limits is followed by others. When a
- * change makes requests cheaper, lower the limits: {@code bench/cost} shows what is left.
+ * client run in this process, which the build limits to two processors. The limits are at least
+ * half above what was counted, as threads of a busy one go to sleep more often. What nodes do by
+ * the clock, such as heartbeats, weighs more the slower the machine is, so a round above the limits
+ * is followed by others. When a change makes requests cheaper, lower the limits: {@code bench/cost}
+ * shows what is left.
  */
 class RequestCostTest {
   private static final int MAX_ROUNDS = 10;
@@ -67,22 +68,22 @@ class RequestCostTest {
   @Test
   void oneWriteAtATime() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.LIBRARY, 1)) {
-      check(cluster, Request.PUT, 1, 100, new Cost(15_000, 23, 16, 4));
+      check(cluster, Request.PUT, 1, 100, new Cost(15_000, 13, 9, 4));
     }
   }
 
   @Test
   void aWriteToEachOfManyGroups() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.LIBRARY, 100)) {
-      check(cluster, Request.PUT, 100, 1_000, new Cost(7_000, 2, 1.5, 0.4));
+      check(cluster, Request.PUT, 100, 1_000, new Cost(7_000, 1, 1, 0.4));
     }
   }
 
   @Test
   void oneRequestOfAnEtcdClientAtATime() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.ETCD, 1)) {
-      check(cluster, Request.PUT, 1, 100, new Cost(50_000, 32, 21, 4));
-      check(cluster, Request.GET, 1, 100, new Cost(32_000, 21, 9, 0.5));
+      check(cluster, Request.PUT, 1, 100, new Cost(50_000, 19, 13, 4));
+      check(cluster, Request.GET, 1, 100, new Cost(27_000, 10, 4, 0.5));
     }
   }
 
