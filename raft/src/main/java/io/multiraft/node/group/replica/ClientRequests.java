@@ -79,6 +79,9 @@ final class ClientRequests {
   /** Builds the response to a request whose last command was appended at this index. */
   ResponseFrame outcome(RequestFrame request, long index, byte[] result, RaftException failure) {
     ResultCode code = code(failure);
+    if (ResultCode.NOT_LEADER.equals(code) && index > 0 && request.entries().size() > 1) {
+      code = ResultCode.TIMEOUT; // the last was overwritten, but those before may be committed
+    }
     if (code.isRefusal() && request.hasRequestId()) {
       return ResponseFrame.refusal(request, code);
     } else if (code.isRefusal()) {

@@ -69,6 +69,22 @@ class ClientRequestsTest {
     assertThat(toOldPeer.destinationId()).as("no leader is known").isEqualTo(-1);
   }
 
+  /** The new leader may have committed the first command, and a retry would apply it twice. */
+  @Test
+  void outcomeOfSeveralCommandsIsUnknownIfTheLastWasOverwritten() {
+    LogEntry command = COMMAND.entries().get(0);
+    RequestFrame two =
+        RequestFrame.legacy(
+            MessageType.CLIENT_REQUEST, 0, 0, 0, 0, 0, 0, List.of(command, command));
+    RaftException notLeader = new RaftException(Reason.NOT_LEADER, "");
+
+    assertThat(requests.outcome(two, 5, null, notLeader).resultCode())
+        .isEqualTo(ResultCode.TIMEOUT);
+    assertThat(requests.outcome(two, 0, null, notLeader).resultCode())
+        .as("none was appended")
+        .isEqualTo(ResultCode.NOT_LEADER);
+  }
+
   @Test
   void reportsUnknownOutcomeAsTimeout() {
     ResponseFrame late = answer(COMMAND, Reason.UNKNOWN_OUTCOME);
