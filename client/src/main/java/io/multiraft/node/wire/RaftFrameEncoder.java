@@ -123,7 +123,8 @@ public final class RaftFrameEncoder extends ChannelOutboundHandlerAdapter {
       ByteBuf before = rest.readRetainedSlice(wrappedAt.get(i) - rest.readerIndex());
       context.write(before, context.voidPromise());
       boolean last = i == wrapped.size() - 1 && !rest.isReadable();
-      context.write(wrapped.get(i), last ? promise : context.voidPromise());
+      // Netty tells no void promise if it has no memory to copy the payload out of the heap.
+      context.write(wrapped.get(i), (last ? promise : context.voidPromise()).unvoid());
     }
     wrapped.clear();
     wrappedAt.clear();

@@ -1,6 +1,7 @@
 package io.multiraft.node.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
@@ -71,6 +72,30 @@ class GatheredFramesTest {
     }
     assertThat(sender.unsafe().outboundBuffer().totalPendingWriteBytes()).isGreaterThan(900_000);
     flush();
+  }
+
+  /** A socket copies it out of the heap. Without it, later frames would be read as the payload. */
+  @Test
+  void reportsPayloadThatTheChannelCannotTake() {
+    EmbeddedChannel withoutMemory =
+        new EmbeddedChannel(new RaftFrameEncoder(1 << 20)) {
+          @Override
+          protected Object filterOutboundMessage(Object message) {
+            if (((ByteBuf) message).readableBytes() == RaftFrameEncoder.WRAPPED_PAYLOAD_BYTES) {
+              throw new IllegalStateException("no direct memory");
+            }
+            return message;
+          }
+        };
+    LogEntry entry =
+        LogEntry.checked(EntryType.APP_LOG, new byte[RaftFrameEncoder.WRAPPED_PAYLOAD_BYTES]);
+
+    withoutMemory.writeAndFlush(
+        RequestFrame.ofClient(MessageType.CLIENT_REQUEST, 7, 1, List.of(entry)),
+        withoutMemory.voidPromise());
+
+    assertThatThrownBy(withoutMemory::checkException).hasMessage("no direct memory");
+    withoutMemory.finishAndReleaseAll();
   }
 
   @Test
