@@ -3,8 +3,17 @@ package io.multiraft.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.group.replica.ReplicaInspector;
+import io.multiraft.node.port.shared.RaftCaller;
+import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.MembershipChange;
+import io.multiraft.node.raft.NodeRef;
+import io.multiraft.node.wire.MessageType;
+import io.multiraft.node.wire.RequestFrame;
+import io.multiraft.node.wire.ResponseFrame;
+import io.multiraft.node.wire.ResultCode;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -99,6 +108,60 @@ class HungNodeTest {
       cluster.member(hung, group).append("on its way".getBytes(UTF_8));
     }
     awaitLedWithout(hung);
+  }
+
+  /** Its leader repeats them for as long as the disk hangs. */
+  @Test
+  void followerWithHungDiskKeepsOnlySoManyRequests() throws Exception {
+    awaitRest();
+    int leader = cluster.awaitLeader(1);
+    int hung = leader % 3 + 1;
+    RaftServer follower = cluster.member(hung, 1);
+    long durableIndex = follower.status().lastIndex();
+    cluster.files(hung).freeze();
+    cluster.member(leader, 1).append("on its way".getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
+    Awaitility.await("the follower has the entry")
+        .atMost(60, TimeUnit.SECONDS)
+        .until(() -> follower.status().lastIndex() > durableIndex);
+
+    GroupStatus now = follower.status();
+    int from = now.leaderServerId().orElseThrow();
+    RequestFrame append =
+        RequestFrame.legacy(
+                MessageType.APPEND_ENTRIES_REQUEST,
+                from,
+                hung,
+                now.term(),
+                now.lastTerm(),
+                now.lastIndex(),
+                0,
+                List.of())
+            .extended(1, 1);
+    RaftCaller caller =
+        new RaftCaller(NodeRef.fromAux(cluster.members().get(from - 1).aux()), "the leader");
+    CompletableFuture<ResponseFrame> first = new CompletableFuture<>();
+    Responder responder =
+        new Responder() {
+          @Override
+          public void respond(ResponseFrame response) {
+            first.complete(response);
+          }
+
+          @Override
+          public void drop() {
+            first.cancel(false);
+          }
+        };
+    for (int i = 0; i < 1_000; i++) {
+      ReplicaInspector.request(follower, append, caller, responder);
+    }
+    assertThat(first.get(60, TimeUnit.SECONDS).resultCode()).isEqualTo(ResultCode.BUSY);
+
+    cluster.files(hung).thaw();
+    cluster.member(hung, 1).append("afterwards".getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
+    Awaitility.await("the follower has caught up")
+        .atMost(60, TimeUnit.SECONDS)
+        .until(() -> cluster.commands(hung, 1).contains("afterwards"));
   }
 
   @Test

@@ -123,6 +123,23 @@ public record RequestFrame(
     return with(flags | more, groupId, requestId, meta);
   }
 
+  /** Returns the request without its entries, which is enough to respond to it. */
+  public RequestFrame withoutEntries() {
+    return new RequestFrame(
+        type,
+        sourceId,
+        destinationId,
+        term,
+        lastLogTerm,
+        lastLogIndex,
+        commitIndex,
+        flags,
+        groupId,
+        requestId,
+        meta,
+        List.of());
+  }
+
   private RequestFrame with(int newFlags, int group, long request, byte[] blob) {
     return new RequestFrame(
         type,

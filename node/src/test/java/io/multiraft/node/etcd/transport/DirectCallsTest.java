@@ -616,10 +616,11 @@ class DirectCallsTest {
   @ValueSource(booleans = {true, false})
   void responseIsReleasedAtItsDeadlineAlsoIfTheClientDoesNotRead(boolean direct) throws Exception {
     int valueBytes = 4 << 20;
+    PutResponse large = response(valueBytes);
     fillSocket();
     long before = usedMemory();
     Served served = start(3, put().add("grpc-timeout", "500m"), direct);
-    served.answer(response(valueBytes));
+    served.answer(large);
     served.end.get();
     start(5, put(), true); // the event loop has done with the other call
 

@@ -9,6 +9,7 @@ import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.RaftMessage;
 import io.multiraft.node.wire.RequestFrame;
+import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -50,7 +51,9 @@ final class PeerRequests {
   }
 
   void handle(RequestFrame request, RaftCaller caller, Responder responder) {
-    if (incoming.admits(request, caller, core.config(), responder)
+    if (incoming.isFull() && core.role() != Role.LEADER) { // a leader limits its pending reads
+      responder.respond(ResponseFrame.refusal(request, ResultCode.BUSY));
+    } else if (incoming.admits(request, caller, core.config(), responder)
         && !state.tryHandle(request, responder)
         && !snapshots.tryHandle(request, responder)) {
       Optional<RaftMessage.Request> message = incoming.register(request, responder);

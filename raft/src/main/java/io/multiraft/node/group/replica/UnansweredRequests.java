@@ -22,6 +22,9 @@ import java.util.function.LongSupplier;
  * event loop.
  */
 final class UnansweredRequests {
+  /** Four times what a leader sends before it waits for responses. */
+  private static final int MAX_EARLIER = 256;
+
   private record Pending(RequestFrame request, Responder responder) {}
 
   /** The last request, unless it is answered; mostly there is no other. */
@@ -29,7 +32,7 @@ final class UnansweredRequests {
 
   private Responder lastResponder;
 
-  /** Those before it. */
+  /** Those before it, without their entries: a leader repeats these until it gets a response. */
   private final LongObjectMap<Pending> earlier = new LongObjectHashMap<>(2);
 
   private final int serverId;
@@ -77,6 +80,11 @@ final class UnansweredRequests {
     return true;
   }
 
+  /** Whether so many requests wait that the disk seems to hang. */
+  boolean isFull() {
+    return last != null && earlier.size() >= MAX_EARLIER;
+  }
+
   /** Registers a request and returns its message; empty if it was malformed and dropped. */
   Optional<RaftMessage.Request> register(RequestFrame request, Responder responder) {
     long correlation = lastCorrelation + 1;
@@ -100,7 +108,7 @@ final class UnansweredRequests {
   /** Returns the request's correlation. */
   private long add(RequestFrame request, Responder responder) {
     if (last != null) {
-      earlier.put(lastCorrelation, new Pending(last, lastResponder));
+      earlier.put(lastCorrelation, new Pending(last.withoutEntries(), lastResponder));
     }
     last = request;
     lastResponder = responder;

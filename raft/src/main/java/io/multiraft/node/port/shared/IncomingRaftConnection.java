@@ -31,6 +31,11 @@ import org.slf4j.LoggerFactory;
 final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingRaftConnection.class);
 
+  /** Of a client's responses. Beyond this it only gets small ones, whose number is limited. */
+  static final int MAX_UNREAD_BYTES = 64 << 20;
+
+  private static final int MAX_SMALL_RESPONSE_BYTES = 4 << 10;
+
   private static final AtomicReferenceFieldUpdater<Slot, ResponseFrame> ANSWER =
       AtomicReferenceFieldUpdater.newUpdater(Slot.class, ResponseFrame.class, "answer");
 
@@ -329,16 +334,26 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
 
     /** A response that is too large would close the connection, which other requests share. */
     private ResponseFrame fitting(ResponseFrame response) {
-      if (response.bodyBytes() <= encoder.maxBodyBytes()) {
-        return response;
+      long bytes = response.bodyBytes();
+      if (bytes > encoder.maxBodyBytes()) {
+        return withheld(
+            response,
+            ResultCode.BAD_REQUEST,
+            "the response has %d bytes, but the limit is %d"
+                .formatted(bytes, encoder.maxBodyBytes()));
       }
+      if (isClient
+          && bytes > MAX_SMALL_RESPONSE_BYTES
+          && context.channel().bytesBeforeWritable() > MAX_UNREAD_BYTES) {
+        return withheld(response, ResultCode.BUSY, "too many responses are unread");
+      }
+      return response;
+    }
+
+    private ResponseFrame withheld(ResponseFrame response, ResultCode ofRead, String why) {
       boolean isRead = response.type() == MessageType.READ_REQUEST.responseType();
-      return response.rejected(
-          isRead
-              ? ResultCode.BAD_REQUEST
-              : ResultCode.CANCELLED, // a command may have been committed
-          "the response has %d bytes, but the limit is %d"
-              .formatted(response.bodyBytes(), encoder.maxBodyBytes()));
+      // A command may have been committed.
+      return response.rejected(isRead ? ofRead : ResultCode.CANCELLED, why);
     }
 
     /** A NuRaft server would take it for a member's response and retry without a pause. */

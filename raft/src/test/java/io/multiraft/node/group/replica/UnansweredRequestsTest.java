@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.multiraft.node.port.shared.RaftCaller;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.ClusterConfig;
+import io.multiraft.node.raft.EntryType;
+import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.RaftMessage;
@@ -13,10 +15,13 @@ import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class UnansweredRequestsTest {
@@ -71,6 +76,34 @@ class UnansweredRequestsTest {
     assertThat(incoming.admits(voteFrom(2, 1).extended(7, 1), node(successor), config, answers))
         .isFalse();
     assertThat(answers.dropped).isEqualTo(1);
+  }
+
+  /** A leader sends the same entries again and again while the follower's disk hangs. */
+  @Test
+  void keepsEntriesOfTheLastRequestOnly() {
+    WeakReference<byte[]> first = registerAppend();
+    registerAppend();
+
+    Awaitility.await("the first payload is collected")
+        .atMost(60, TimeUnit.SECONDS)
+        .until(
+            () -> {
+              System.gc();
+              return first.get() == null;
+            });
+
+    incoming.answer(new RaftMessage.AppendResponse(1, 3, true, 2));
+    assertThat(answers.given).extracting(ResponseFrame::requestId).containsExactly(1L);
+  }
+
+  private WeakReference<byte[]> registerAppend() {
+    byte[] payload = new byte[100];
+    List<LogEntry> entries = List.of(LogEntry.of(3, EntryType.APP_LOG, payload));
+    incoming.register(
+        RequestFrame.legacy(MessageType.APPEND_ENTRIES_REQUEST, 2, 1, 3, 0, 0, 0, entries)
+            .extended(7, 1),
+        answers);
+    return new WeakReference<>(payload);
   }
 
   @Test

@@ -3,7 +3,10 @@ package io.multiraft.node.port.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.port.tls.Identity;
+import io.multiraft.node.raft.EntryType;
+import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RaftFrameDecoder;
 import io.multiraft.node.wire.RaftFrameEncoder;
@@ -11,9 +14,13 @@ import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class IncomingRaftConnectionTest {
@@ -50,6 +57,50 @@ class IncomingRaftConnectionTest {
         .returns(5L, frame -> ((ResponseFrame) frame).term());
   }
 
+  /** All of these requests were read before the first response showed that the client is slow. */
+  @Test
+  void largeResponsesAreReplacedWhileClientHasTooManyUnread() {
+    byte[] large = new byte[1 << 20];
+    int fitting = IncomingRaftConnection.MAX_UNREAD_BYTES / large.length;
+    dispatcher.register(
+        7,
+        (request, caller, responder) ->
+            responder.respond(
+                ResponseFrame.to(request, 1, 0, 0, true)
+                    .withContext(request.entries().isEmpty() ? new byte[1] : large)
+                    .withResultCode(ResultCode.OK)));
+    ClientRules clients = new ClientRules(true, group -> Optional.empty(), Optional.empty());
+    EmbeddedChannel connection = new EmbeddedChannel();
+    IncomingRaftConnection.install(
+        connection.pipeline(),
+        TestPeering.of(dispatcher, true, clients),
+        new Identity.PlainText(true));
+    connection.writeInbound(bytes(RequestFrame.hello(Hello.ofClient(FrameLimits.DEFAULT))));
+    connection.releaseOutbound();
+
+    List<ByteBuf> requests = new ArrayList<>();
+    List<LogEntry> question = List.of(LogEntry.checked(EntryType.APP_LOG, new byte[1]));
+    for (int id = 1; id <= fitting + 2; id++) {
+      requests.add(bytes(RequestFrame.ofClient(MessageType.READ_REQUEST, 7, id, question)));
+    }
+    requests.add(bytes(RequestFrame.ofClient(MessageType.CLIENT_REQUEST, 7, 100, question)));
+    requests.add(bytes(RequestFrame.ofClient(MessageType.GROUP_INFO_REQUEST, 7, 101, List.of())));
+    connection.writeInbound(Unpooled.wrappedBuffer(requests.toArray(ByteBuf[]::new)));
+
+    RaftFrameDecoder decoder = RaftFrameDecoder.ofResponses(FrameLimits.DEFAULT);
+    decoder.markPeerCapable();
+    EmbeddedChannel client = new EmbeddedChannel(decoder);
+    client.writeInbound(connection.outboundMessages().toArray());
+    assertThat(client.inboundMessages())
+        .map(frame -> ((ResponseFrame) frame).resultCode())
+        .startsWith(Collections.nCopies(fitting, ResultCode.OK).toArray(ResultCode[]::new))
+        .endsWith(ResultCode.BUSY, ResultCode.CANCELLED, ResultCode.OK);
+  }
+
+  private static ByteBuf bytes(RequestFrame request) {
+    return RaftFrameEncoder.encode(UnpooledByteBufAllocator.DEFAULT, request);
+  }
+
   private boolean isAnswered(Identity identity) {
     return ping(identity).readOutbound() != null;
   }
@@ -57,11 +108,8 @@ class IncomingRaftConnectionTest {
   private EmbeddedChannel ping(Identity identity) {
     EmbeddedChannel connection = new EmbeddedChannel();
     IncomingRaftConnection.install(connection.pipeline(), peering, identity);
-    EmbeddedChannel encoder = new EmbeddedChannel(new RaftFrameEncoder(1 << 20));
-    encoder.writeOutbound(
-        RequestFrame.legacy(MessageType.PING_REQUEST, 0, 0, 0, 0, 0, 0, List.of()).extended(7, 1));
-    ByteBuf ping = encoder.readOutbound();
-    connection.writeInbound(ping);
+    RequestFrame ping = RequestFrame.legacy(MessageType.PING_REQUEST, 0, 0, 0, 0, 0, 0, List.of());
+    connection.writeInbound(bytes(ping.extended(7, 1)));
     connection.runPendingTasks();
     return connection;
   }

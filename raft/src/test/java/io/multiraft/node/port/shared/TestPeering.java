@@ -14,6 +14,11 @@ final class TestPeering {
   private TestPeering() {}
 
   static RaftPeering of(RaftGroupDispatcher dispatcher, boolean plaintextPeers) {
+    return of(dispatcher, plaintextPeers, ClientRules.NONE);
+  }
+
+  static RaftPeering of(
+      RaftGroupDispatcher dispatcher, boolean plaintextPeers, ClientRules clients) {
     return new RaftPeering(
         dispatcher,
         Hello.of(1, new UUID(0, 1), 1, FrameLimits.DEFAULT),
@@ -23,7 +28,7 @@ final class TestPeering {
         PortLimits.DEFAULT,
         new IncompleteMessages("frame", PortLimits.DEFAULT),
         new PortMetrics(new SimpleMeterRegistry()),
-        ClientRules.NONE,
+        clients,
         PeerMeta.NONE);
   }
 }
