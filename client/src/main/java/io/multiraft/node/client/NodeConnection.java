@@ -50,6 +50,10 @@ final class NodeConnection {
   private static final int SWEEPS_BEFORE_PING = 10;
 
   private static final int SWEEPS_BEFORE_CLOSE = 30;
+
+  /** A large request gets one more sweep for so many bytes: a ping cannot overtake it. */
+  private static final int BYTES_PER_SWEEP = 64 << 10;
+
   private static final int NO_GROUP = 0;
 
   /** Netty's map looks at all neighbours of a key that it removes, so ids leave gaps. */
@@ -80,6 +84,10 @@ final class NodeConnection {
   private long maxBodyBytes;
   private long lastRequestId;
   private int silentSweeps;
+
+  /** Whether a request was sent since the last response; it may have timed out since. */
+  private boolean asked;
+
   private long nextConnectNanos;
   private int failures;
 
@@ -144,6 +152,7 @@ final class NodeConnection {
       wrote = true;
     }
     if (wrote) {
+      asked = true;
       channel.flush();
     }
   }
@@ -264,6 +273,7 @@ final class NodeConnection {
     LOG.debug("Failed to connect to {}, or lost the connection: {}", endpoint, reason);
     state = State.DISCONNECTED;
     channel = null;
+    asked = false;
     node = Optional.empty();
     certificateNode = Optional.empty();
     int backoff = Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(failures, 6));
@@ -287,8 +297,9 @@ final class NodeConnection {
 
   /** Times out late requests, and closes a connection without responses. */
   void sweep(long nowNanos) {
-    silentSweeps = state == State.READY && !sent.isEmpty() ? silentSweeps + 1 : 0;
-    if (silentSweeps == SWEEPS_BEFORE_CLOSE) {
+    silentSweeps = state == State.READY && (asked || !sent.isEmpty()) ? silentSweeps + 1 : 0;
+    if (silentSweeps >= SWEEPS_BEFORE_CLOSE
+        && silentSweeps >= SWEEPS_BEFORE_CLOSE + largestSentBytes() / BYTES_PER_SWEEP) {
       channel.close();
       return;
     } else if (silentSweeps == SWEEPS_BEFORE_PING) {
@@ -306,6 +317,10 @@ final class NodeConnection {
     unanswered.keySet().forEach(requestId -> sent.remove(requestId.longValue()));
     unsent.forEach(call -> call.onTimeout(false));
     unanswered.values().forEach(call -> call.onTimeout(true));
+  }
+
+  private long largestSentBytes() {
+    return sent.values().stream().mapToLong(call -> call.request(1).bodyBytes()).max().orElse(0);
   }
 
   /** Requests may take long, for example without a majority; the response to this does not. */
@@ -361,7 +376,7 @@ final class NodeConnection {
         return;
       }
       ResponseFrame response = (ResponseFrame) message;
-      silentSweeps = 0;
+      asked = false;
       if (state == State.HELLO) {
         onHello(response);
         return;
@@ -369,6 +384,14 @@ final class NodeConnection {
       Call call = sent.remove(response.requestId());
       if (call != null) {
         call.onResponse(NodeConnection.this, response);
+      }
+    }
+
+    /** Also a part of a response shows that the node is alive. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+      if (context.channel() == channel) {
+        silentSweeps = 0;
       }
     }
 

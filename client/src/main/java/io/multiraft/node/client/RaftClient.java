@@ -4,6 +4,7 @@ import io.multiraft.RaftGroup;
 import io.multiraft.node.client.RaftClientException.Kind;
 import io.multiraft.node.client.typed.Scheduler;
 import io.multiraft.node.client.typed.TypedGroup;
+import io.multiraft.node.port.HostPort;
 import io.multiraft.node.port.NodeTransport;
 import io.multiraft.node.port.SocketTransport;
 import io.multiraft.node.raft.EntryType;
@@ -19,8 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -70,8 +69,7 @@ public final class RaftClient implements AutoCloseable {
   private final Router router;
   private final Queue<Submission> submitted = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean drainScheduled = new AtomicBoolean();
-  private final AtomicInteger outstandingRequests = new AtomicInteger();
-  private final AtomicLong outstandingBytes = new AtomicLong();
+  private final OutstandingRequests outstanding;
   private final Future<?> sweeps;
   private volatile boolean closed;
 
@@ -79,6 +77,8 @@ public final class RaftClient implements AutoCloseable {
     this.config = config;
     this.transport = transport;
     this.ownsTransport = ownsTransport;
+    this.outstanding =
+        new OutstandingRequests(config.maxOutstandingRequests(), config.maxOutstandingBytes());
     this.loop = transport.nextLoop();
     this.router = new Router(config, transport, loop);
     this.sweeps =
@@ -111,9 +111,7 @@ public final class RaftClient implements AutoCloseable {
 
   /** Whether another request would be accepted, or fail for another reason than the limits. */
   boolean hasRoom() {
-    return closed
-        || (outstandingRequests.get() < config.maxOutstandingRequests()
-            && outstandingBytes.get() < config.maxOutstandingBytes());
+    return closed || outstanding.hasRoom();
   }
 
   /**
@@ -137,9 +135,10 @@ public final class RaftClient implements AutoCloseable {
   }
 
   private CompletableFuture<byte[]> submit(MessageType type, int groupId, byte[] payload) {
-    CompletableFuture<byte[]> result = new CompletableFuture<>();
-    if (!admit(payload.length, result)) {
-      return result;
+    CompletableFuture<byte[]> result = closed ? null : outstanding.admit(payload.length);
+    if (result == null) {
+      String reason = closed ? "the client is closed" : "too many outstanding requests";
+      return CompletableFuture.failedFuture(new RaftClientException(Kind.PASSING, reason));
     }
     enqueue(
         new GroupCall(
@@ -150,24 +149,6 @@ public final class RaftClient implements AutoCloseable {
             deadlineNanos(),
             result));
     return result;
-  }
-
-  private boolean admit(int bytes, CompletableFuture<byte[]> result) {
-    int requestsNow = outstandingRequests.incrementAndGet();
-    long bytesNow = outstandingBytes.addAndGet(bytes);
-    boolean room =
-        requestsNow <= config.maxOutstandingRequests() && bytesNow <= config.maxOutstandingBytes();
-    result.whenComplete(
-        (answer, failure) -> {
-          outstandingRequests.decrementAndGet();
-          outstandingBytes.addAndGet(-bytes);
-        });
-    if (closed || !room) {
-      String reason = closed ? "the client is closed" : "too many outstanding requests";
-      result.completeExceptionally(new RaftClientException(Kind.PASSING, reason));
-      return false;
-    }
-    return true;
   }
 
   private long deadlineNanos() {
@@ -200,9 +181,15 @@ public final class RaftClient implements AutoCloseable {
 
   /**
    * Asks one node for its report on a group. Fails with {@link RaftClientException} of kind PASSING
-   * if the node does not respond in time.
+   * if the node does not respond in time, and of kind PERMANENT if the endpoint is no address.
    */
   public CompletableFuture<GroupReport> ask(String endpoint, int groupId) {
+    try {
+      HostPort.parseWithHost(endpoint);
+    } catch (IllegalArgumentException e) {
+      return CompletableFuture.failedFuture(
+          new RaftClientException(Kind.PERMANENT, e.getMessage()));
+    }
     CompletableFuture<GroupReport> answer = new CompletableFuture<>();
     InfoCall.Outcome outcome =
         new InfoCall.Outcome() {

@@ -61,6 +61,9 @@ final class Router {
       return;
     }
     Route route = route(call.groupId());
+    if (route.leader != null && route.leader.isUnreachable()) {
+      route.leader = null; // connecting may take longer than this request waits
+    }
     if (route.leader != null) {
       send(route.leader, call);
     } else {

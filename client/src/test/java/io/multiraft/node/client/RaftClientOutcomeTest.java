@@ -22,8 +22,10 @@ import io.multiraft.node.wire.ResultCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -50,8 +52,13 @@ class RaftClientOutcomeTest {
   private static final UUID INCARNATION = new UUID(1, 2);
   private static final int NO_GROUP = 0;
 
+  /** Longer than a connection may be silent. */
+  private static final int SLOW_MILLIS = 4_500;
+
   private ServerSocket server;
   private RaftClient client;
+  private volatile Socket connection;
+  private final AtomicInteger lookups = new AtomicInteger();
   private final AtomicInteger writes = new AtomicInteger();
   private final AtomicInteger reads = new AtomicInteger();
   private final Queue<RequestFrame> held = new ArrayDeque<>();
@@ -81,6 +88,7 @@ class RaftClientOutcomeTest {
   private void accept() {
     while (true) {
       try (Socket socket = server.accept()) {
+        connection = socket;
         serve(socket);
       } catch (IOException e) {
         if (server.isClosed()) {
@@ -139,6 +147,7 @@ class RaftClientOutcomeTest {
       return ResponseFrame.refusal(request, ResultCode.UNKNOWN_GROUP);
     }
     if (request.type() == MessageType.GROUP_INFO_REQUEST) {
+      lookups.incrementAndGet();
       String endpoint = "127.0.0.1:" + server.getLocalPort();
       ClusterConfig config =
           ClusterConfig.initial(
@@ -269,6 +278,108 @@ class RaftClientOutcomeTest {
     } finally {
       forever.complete(null);
     }
+  }
+
+  /** The request has timed out long before the silence would be noticed by it. */
+  @Test
+  void closesConnectionThatStaysSilentAfterATimeout() throws Exception {
+    try (RaftClient impatient =
+        RaftClient.connect(
+            ClientConfig.of(List.of("127.0.0.1:" + server.getLocalPort()))
+                .withRequestTimeoutMillis(500))) {
+      leader = request -> code(request, ResultCode.OK);
+      Awaitility.await("the client is connected and knows the leader")
+          .atMost(60, TimeUnit.SECONDS)
+          .ignoreExceptions()
+          .until(() -> impatient.append(7, new byte[1]).get(60, TimeUnit.SECONDS) != null);
+      CompletableFuture<Void> closed = new CompletableFuture<>();
+      leader =
+          request -> {
+            try {
+              connection.getInputStream().transferTo(OutputStream.nullOutputStream());
+              closed.complete(null);
+            } catch (IOException e) {
+              closed.completeExceptionally(e);
+            }
+            return null;
+          };
+
+      assertFails(impatient.append(7, new byte[1]), Kind.UNKNOWN_OUTCOME);
+
+      closed.get(60, TimeUnit.SECONDS);
+    }
+  }
+
+  /** A frozen process or a machine that is down does not refuse the next connection. */
+  @Test
+  void asksForTheLeaderAfterItsConnectionWasLost() throws Exception {
+    assertFails(append("closes the connection"), Kind.UNKNOWN_OUTCOME);
+    int before = lookups.get();
+    leader = request -> code(request, ResultCode.OK);
+    Thread.sleep(100); // longer than the first backoff, during which any request asks again
+
+    assertThat(append("x").get(60, TimeUnit.SECONDS)).isEmpty();
+    assertThat(lookups.get()).isGreaterThan(before);
+  }
+
+  @Test
+  void waitsForResponseThatArrivesSlowly() throws Exception {
+    leader =
+        request -> {
+          ResponseFrame answer = code(request, ResultCode.OK);
+          ByteBuf bytes = RaftFrameEncoder.encode(UnpooledByteBufAllocator.DEFAULT, answer);
+          try {
+            for (int left = bytes.readableBytes(); left > 0; left--) {
+              Thread.sleep(SLOW_MILLIS / bytes.writerIndex());
+              connection.getOutputStream().write(bytes.readByte());
+            }
+          } catch (IOException | InterruptedException e) {
+            return null;
+          }
+          return answer; // a second response is ignored
+        };
+
+    assertThat(append("x").get(60, TimeUnit.SECONDS)).isEmpty();
+  }
+
+  /** The client cannot see how much of it the node has. */
+  @Test
+  void givesLargeRequestTimeToArrive() throws Exception {
+    leader =
+        request -> {
+          new CompletableFuture<Void>()
+              .completeOnTimeout(null, SLOW_MILLIS, TimeUnit.MILLISECONDS)
+              .join();
+          return code(request, ResultCode.OK);
+        };
+
+    assertThat(client.append(7, new byte[8 << 20]).get(60, TimeUnit.SECONDS)).isEmpty();
+  }
+
+  @Test
+  void continuationHasTheRoomOfItsRequest() throws Exception {
+    CompletableFuture<Void> chained = new CompletableFuture<>();
+    leader =
+        request -> {
+          chained.join();
+          return code(request, ResultCode.OK);
+        };
+    ClientConfig config = ClientConfig.of(List.of("127.0.0.1:" + server.getLocalPort()));
+    try (RaftClient one = RaftClient.connect(config.withMaxOutstanding(1, 100))) {
+      one.append(7, new byte[100]).cancel(false);
+      CompletableFuture<byte[]> second =
+          one.append(7, new byte[100]).thenCompose(first -> one.append(7, new byte[100]));
+      assertFails(one.append(7, new byte[0]), Kind.PASSING);
+      chained.complete(null);
+
+      assertThat(second.get(60, TimeUnit.SECONDS)).isEmpty();
+    }
+  }
+
+  @Test
+  void refusesToAskAMalformedEndpoint() {
+    assertThatThrownBy(() -> client.ask("no-port", 7).get(60, TimeUnit.SECONDS))
+        .hasMessageContaining("the port is missing");
   }
 
   @Test

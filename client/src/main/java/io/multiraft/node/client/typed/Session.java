@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /**
  * A session in a group, and its writes that are not over. The group keeps the results from the
@@ -25,6 +26,10 @@ final class Session {
 
   private final CompletableFuture<Long> id;
   private final Deque<Slot> slots = new ArrayDeque<>();
+
+  /** Wait for the id, in the order of their writes; null once all of them have run. */
+  private Deque<BiConsumer<Long, Throwable>> waiting = new ArrayDeque<>();
+
   private long nextSequence;
   private volatile boolean lost;
 
@@ -33,10 +38,32 @@ final class Session {
    */
   Session(CompletableFuture<Long> id) {
     this.id = id;
+    id.whenComplete((opened, failure) -> runWaiting());
   }
 
-  CompletableFuture<Long> id() {
-    return id;
+  /** Runs an action with the id or the failure to get one, never before an earlier action. */
+  void whenOpened(BiConsumer<Long, Throwable> action) {
+    synchronized (this) {
+      if (waiting != null) {
+        waiting.add(action);
+        return;
+      }
+    }
+    id.whenComplete(action);
+  }
+
+  private void runWaiting() {
+    for (var action = nextWaiting(); action != null; action = nextWaiting()) {
+      id.whenComplete(action);
+    }
+  }
+
+  private synchronized BiConsumer<Long, Throwable> nextWaiting() {
+    BiConsumer<Long, Throwable> next = waiting.poll();
+    if (next == null) {
+      waiting = null;
+    }
+    return next;
   }
 
   synchronized boolean isFull() {

@@ -143,7 +143,7 @@ final class SessionGroup implements RaftGroup {
       if (sent) {
         send();
       } else {
-        joined.id().whenComplete(this::sendFirst);
+        joined.whenOpened(this::sendFirst);
       }
     }
 
