@@ -53,6 +53,9 @@ final class PendingProposal {
   private long index;
   private long term;
 
+  /** How often its queue had been stopped when it was forwarded. */
+  int stopsBeforeForwarding;
+
   /**
    * @param entry the command, not yet appended
    * @param forwardable whether a follower may forward it to the leader; false if it was already

@@ -19,6 +19,9 @@ final class ProposalQueue {
   /** Commands in the log that are traced and not committed; nearly always empty. */
   private List<PendingProposal> traced = List.of();
 
+  /** A change of the group's owner stops the queue, which is used again afterwards. */
+  private int stops;
+
   ProposalQueue(RefusedProposals refused) {
     this.refused = refused;
   }
@@ -44,6 +47,20 @@ final class ProposalQueue {
 
   void waitForLeader(PendingProposal proposal) {
     withoutLeader.add(proposal);
+  }
+
+  /** The command leaves for the leader, and may come back by {@link #notAppended}. */
+  void forwarded(PendingProposal proposal) {
+    proposal.stopsBeforeForwarding = stops;
+  }
+
+  /** The leader did not append a forwarded command. */
+  void notAppended(PendingProposal proposal) {
+    if (proposal.stopsBeforeForwarding == stops) {
+      waitForLeader(proposal);
+    } else {
+      proposal.fail(Reason.STOPPED, "the owner of the group has changed");
+    }
   }
 
   /**
@@ -165,6 +182,7 @@ final class ProposalQueue {
   }
 
   void stop(String why) {
+    stops++;
     drain().forEach(proposal -> proposal.fail(Reason.STOPPED, why));
     withoutLeader.forEach(proposal -> proposal.fail(Reason.STOPPED, why));
     withoutLeader.clear();

@@ -146,7 +146,7 @@ final class Proposer implements ForwardedProposal.Listener {
   /** Queues the command until a leader is known. */
   @Override
   public void notAppended(PendingProposal proposal) {
-    executor.call(() -> queue.waitForLeader(proposal), proposal::fail);
+    executor.call(() -> queue.notAppended(proposal), proposal::fail);
   }
 
   @Override
@@ -203,6 +203,7 @@ final class Proposer implements ForwardedProposal.Listener {
       queue.waitForLeader(proposal);
     } else {
       proposal.trace().next(WriteTrace.Step.FORWARD);
+      queue.forwarded(proposal);
       Peers nodes = context.nodes();
       ForwardedProposal.forward(
           group, this, nodes.forwarding(), nodes.connections(), link, leader.get(), proposal);

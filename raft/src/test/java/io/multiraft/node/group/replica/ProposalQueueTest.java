@@ -90,6 +90,23 @@ class ProposalQueueTest {
     assertThat(results.get(other)).isCompletedExceptionally();
   }
 
+  /** It would be written to the data of the group's next owner. */
+  @Test
+  void commandThatWasForwardedBeforeAStopIsNotProposedAgain() {
+    PendingProposal before = proposal(100);
+    PendingProposal after = proposal(100);
+    queue.forwarded(before);
+    queue.stop("another owner");
+    queue.forwarded(after);
+
+    queue.notAppended(before);
+    queue.notAppended(after);
+
+    assertThat(reason(before)).isEqualTo(Reason.STOPPED);
+    assertThat(queue.retryWaiting()).isTrue();
+    assertThat(queue.drain()).containsExactly(after);
+  }
+
   @Test
   void proposesOwnCommandsAgainWhenOverwritten() {
     PendingProposal a = proposal(100);
