@@ -139,6 +139,12 @@ public final class UnaryCalls {
     PendingAnswer<Void> answer =
         new PendingAnswer<>(
             observer, passed -> answerRead(observer, unread, read, large), executor);
+    ((ServerCallStreamObserver<?>) observer)
+        .setOnCancelHandler(
+            () -> {
+              answer.abandon();
+              unread.release();
+            });
     barrier.whenCompleteAsync(answer, executor);
   }
 
@@ -228,8 +234,8 @@ public final class UnaryCalls {
       implements BiConsumer<S, Throwable>, CallTimeouts.PendingCall {
     private static final long serialVersionUID = 1;
 
-    private final transient StreamObserver<?> observer;
-    private final transient Consumer<S> answer;
+    private transient StreamObserver<?> observer;
+    private transient Consumer<S> answer;
     private final transient Executor executor;
     private final transient Set<CallTimeouts.PendingCall> timeoutStep;
 
@@ -244,6 +250,18 @@ public final class UnaryCalls {
     public void accept(S value, Throwable failure) {
       CallTimeouts.cancel(this, timeoutStep);
       complete(value, failure);
+    }
+
+    /**
+     * Forgets a cancelled call and its request, which no limit counts any more. Without a leader
+     * the future keeps this object for seconds.
+     */
+    void abandon() {
+      CallTimeouts.cancel(this, timeoutStep);
+      if (!getAndSet(true)) {
+        observer = null;
+        answer = null;
+      }
     }
 
     private void complete(S value, Throwable failure) {
