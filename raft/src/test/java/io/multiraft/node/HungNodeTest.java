@@ -125,43 +125,51 @@ class HungNodeTest {
         .until(() -> follower.status().lastIndex() > durableIndex);
 
     GroupStatus now = follower.status();
-    int from = now.leaderServerId().orElseThrow();
-    RequestFrame append =
-        RequestFrame.legacy(
-                MessageType.APPEND_ENTRIES_REQUEST,
-                from,
-                hung,
-                now.term(),
-                now.lastTerm(),
-                now.lastIndex(),
-                0,
-                List.of())
-            .extended(1, 1);
-    RaftCaller caller =
-        new RaftCaller(NodeRef.fromAux(cluster.members().get(from - 1).aux()), "the leader");
-    CompletableFuture<ResponseFrame> first = new CompletableFuture<>();
-    Responder responder =
-        new Responder() {
-          @Override
-          public void respond(ResponseFrame response) {
-            first.complete(response);
-          }
-
-          @Override
-          public void drop() {
-            first.cancel(false);
-          }
-        };
-    for (int i = 0; i < 1_000; i++) {
-      ReplicaInspector.request(follower, append, caller, responder);
+    ResultCode code = null;
+    for (int turn = 0; turn < 1_000 && code == null; turn++) {
+      appendAfter(follower, now.lastIndex(), now.lastTerm()); // waits for the disk
+      code = appendAfter(follower, 0, 0).get(60, TimeUnit.SECONDS).resultCode();
     }
-    assertThat(first.get(60, TimeUnit.SECONDS).resultCode()).isEqualTo(ResultCode.BUSY);
+    assertThat(code).isEqualTo(ResultCode.BUSY);
 
     cluster.files(hung).thaw();
     cluster.member(hung, 1).append("afterwards".getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
     Awaitility.await("the follower has caught up")
         .atMost(60, TimeUnit.SECONDS)
         .until(() -> cluster.commands(hung, 1).contains("afterwards"));
+  }
+
+  /** The follower gets an append without entries, as if from its leader. */
+  private CompletableFuture<ResponseFrame> appendAfter(RaftServer follower, long index, long term) {
+    GroupStatus now = follower.status();
+    int leader = now.leaderServerId().orElseThrow();
+    RequestFrame append =
+        RequestFrame.legacy(
+            MessageType.APPEND_ENTRIES_REQUEST,
+            leader,
+            now.serverId(),
+            now.term(),
+            term,
+            index,
+            0,
+            List.of());
+    CompletableFuture<ResponseFrame> answer = new CompletableFuture<>();
+    ReplicaInspector.request(
+        follower,
+        append.extended(1, 1),
+        new RaftCaller(NodeRef.fromAux(cluster.members().get(leader - 1).aux()), "the leader"),
+        new Responder() {
+          @Override
+          public void respond(ResponseFrame response) {
+            answer.complete(response);
+          }
+
+          @Override
+          public void drop() {
+            answer.cancel(false);
+          }
+        });
+    return answer;
   }
 
   @Test

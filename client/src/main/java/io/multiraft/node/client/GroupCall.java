@@ -77,6 +77,8 @@ final class GroupCall implements Call, RaftClient.Submission {
       result.complete(response.context());
     } else if (ResultCode.NOT_LEADER.equals(code)) {
       router.retryAtLeader(this, connection);
+    } else if (ResultCode.BUSY.equals(code) && isRetryable() && response.context().length > 0) {
+      router.retryAtLeader(this, connection); // by then the responses before it have been read
     } else if (ResultCode.BUSY.equals(code)) {
       fail(Kind.PASSING, "the leader of group " + groupId + " is overloaded");
     } else if (ResultCode.FORBIDDEN.equals(code)) {

@@ -83,6 +83,7 @@ final class NodeConnection {
   private Optional<NodeRef> node = Optional.empty();
   private long maxBodyBytes;
   private long lastRequestId;
+  private long highestAnsweredId;
   private int silentSweeps;
 
   /** Whether a request was sent since the last response; it may have timed out since. */
@@ -319,8 +320,15 @@ final class NodeConnection {
     unanswered.values().forEach(call -> call.onTimeout(true));
   }
 
+  /** Of the requests that may still be on their way to the node. */
   private long largestSentBytes() {
-    return sent.values().stream().mapToLong(call -> call.request(1).bodyBytes()).max().orElse(0);
+    long largest = 0;
+    for (LongObjectMap.PrimitiveEntry<Call> entry : sent.entries()) {
+      if (entry.key() > highestAnsweredId) {
+        largest = Math.max(largest, entry.value().request(entry.key()).bodyBytes());
+      }
+    }
+    return largest;
   }
 
   /** Requests may take long, for example without a majority; the response to this does not. */
@@ -381,6 +389,7 @@ final class NodeConnection {
         onHello(response);
         return;
       }
+      highestAnsweredId = Math.max(highestAnsweredId, response.requestId());
       Call call = sent.remove(response.requestId());
       if (call != null) {
         call.onResponse(NodeConnection.this, response);

@@ -67,6 +67,16 @@ final class OutstandingRequests {
       return super.completeExceptionally(failure);
     }
 
+    /** The client asks before it drops a request, which may have been completed in another way. */
+    @Override
+    public boolean isDone() {
+      boolean done = super.isDone();
+      if (done) {
+        releaseOnce();
+      }
+      return done;
+    }
+
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
       releaseOnce();

@@ -192,6 +192,17 @@ class RaftClientOutcomeTest {
   }
 
   @Test
+  void retriesReadWhoseResponseWasWithheld() throws Exception {
+    leader =
+        request ->
+            reads.get() < 3
+                ? code(request, ResultCode.OK).rejected(ResultCode.BUSY, "too many are unread")
+                : code(request, ResultCode.OK);
+    assertThat(client.read(7, new byte[0]).get(60, TimeUnit.SECONDS)).isEmpty();
+    assertThat(reads).hasValue(3);
+  }
+
+  @Test
   void retriesWriteRejectedByFollower() throws Exception {
     leader = request -> code(request, writes.get() < 3 ? ResultCode.NOT_LEADER : ResultCode.OK);
     assertThat(append("x").get(60, TimeUnit.SECONDS)).isEmpty();

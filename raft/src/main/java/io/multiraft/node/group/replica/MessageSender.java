@@ -26,6 +26,9 @@ import java.util.Queue;
 final class MessageSender {
   private static final int MAX_KNOWN_SERVERS = 64;
 
+  /** Four times the appends that a leader sends before it waits for responses. */
+  private static final int MAX_HELD = 256;
+
   /**
    * Messages and an action or null, which wait until the Ready {@code afterSequence} is durable.
    */
@@ -175,6 +178,11 @@ final class MessageSender {
           forget.run();
           answer.run();
         });
+  }
+
+  /** Whether the messages of so many turns are held that the disk seems to hang. */
+  boolean isFull() {
+    return held != null && held.size() >= MAX_HELD;
   }
 
   /** The last Ready of this turn has been handled. */

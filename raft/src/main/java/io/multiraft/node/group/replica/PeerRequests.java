@@ -26,6 +26,7 @@ final class PeerRequests {
   private final RaftCore core;
   private final PeerConnections peers;
   private final UnansweredRequests incoming;
+  private final MessageSender messenger;
   private final AppliedState state;
   private final ReplicaSnapshots snapshots;
   private final GroupQuiescence quiescence;
@@ -36,6 +37,7 @@ final class PeerRequests {
       RaftCore core,
       PeerConnections peers,
       UnansweredRequests incoming,
+      MessageSender messenger,
       AppliedState state,
       ReplicaSnapshots snapshots,
       GroupQuiescence quiescence,
@@ -44,6 +46,7 @@ final class PeerRequests {
     this.core = core;
     this.peers = peers;
     this.incoming = incoming;
+    this.messenger = messenger;
     this.state = state;
     this.snapshots = snapshots;
     this.quiescence = quiescence;
@@ -51,7 +54,7 @@ final class PeerRequests {
   }
 
   void handle(RequestFrame request, RaftCaller caller, Responder responder) {
-    if (incoming.isFull() && core.role() != Role.LEADER) { // a leader limits its pending reads
+    if (messenger.isFull()) {
       responder.respond(ResponseFrame.refusal(request, ResultCode.BUSY));
     } else if (incoming.admits(request, caller, core.config(), responder)
         && !state.tryHandle(request, responder)

@@ -22,9 +22,6 @@ import java.util.function.LongSupplier;
  * event loop.
  */
 final class UnansweredRequests {
-  /** Four times what a leader sends before it waits for responses. */
-  private static final int MAX_EARLIER = 256;
-
   private record Pending(RequestFrame request, Responder responder) {}
 
   /** The last request, unless it is answered; mostly there is no other. */
@@ -78,11 +75,6 @@ final class UnansweredRequests {
     admittedBy = config;
     admittedServerId = request.sourceId();
     return true;
-  }
-
-  /** Whether so many requests wait that the disk seems to hang. */
-  boolean isFull() {
-    return last != null && earlier.size() >= MAX_EARLIER;
   }
 
   /** Registers a request and returns its message; empty if it was malformed and dropped. */

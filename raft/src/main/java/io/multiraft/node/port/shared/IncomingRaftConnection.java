@@ -31,7 +31,10 @@ import org.slf4j.LoggerFactory;
 final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingRaftConnection.class);
 
-  /** Of a client's responses. Beyond this it only gets small ones, whose number is limited. */
+  /**
+   * Of a client's responses. Beyond this it only gets small ones, whose number is limited. Commands
+   * cannot be repeated, so their responses have twice the room.
+   */
   static final int MAX_UNREAD_BYTES = 64 << 20;
 
   private static final int MAX_SMALL_RESPONSE_BYTES = 4 << 10;
@@ -344,16 +347,20 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
       }
       if (isClient
           && bytes > MAX_SMALL_RESPONSE_BYTES
-          && context.channel().bytesBeforeWritable() > MAX_UNREAD_BYTES) {
+          && context.channel().bytesBeforeWritable()
+              > (isRead(response) ? 1 : 2) * MAX_UNREAD_BYTES) {
         return withheld(response, ResultCode.BUSY, "too many responses are unread");
       }
       return response;
     }
 
     private ResponseFrame withheld(ResponseFrame response, ResultCode ofRead, String why) {
-      boolean isRead = response.type() == MessageType.READ_REQUEST.responseType();
       // A command may have been committed.
-      return response.rejected(isRead ? ofRead : ResultCode.CANCELLED, why);
+      return response.rejected(isRead(response) ? ofRead : ResultCode.CANCELLED, why);
+    }
+
+    private boolean isRead(ResponseFrame response) {
+      return response.type() == MessageType.READ_REQUEST.responseType();
     }
 
     /** A NuRaft server would take it for a member's response and retry without a pause. */

@@ -83,8 +83,10 @@ class IncomingRaftConnectionTest {
     for (int id = 1; id <= fitting + 2; id++) {
       requests.add(bytes(RequestFrame.ofClient(MessageType.READ_REQUEST, 7, id, question)));
     }
-    requests.add(bytes(RequestFrame.ofClient(MessageType.CLIENT_REQUEST, 7, 100, question)));
-    requests.add(bytes(RequestFrame.ofClient(MessageType.GROUP_INFO_REQUEST, 7, 101, List.of())));
+    for (int id = 101; id <= 100 + fitting + 2; id++) {
+      requests.add(bytes(RequestFrame.ofClient(MessageType.CLIENT_REQUEST, 7, id, question)));
+    }
+    requests.add(bytes(RequestFrame.ofClient(MessageType.GROUP_INFO_REQUEST, 7, 200, List.of())));
     connection.writeInbound(Unpooled.wrappedBuffer(requests.toArray(ByteBuf[]::new)));
 
     RaftFrameDecoder decoder = RaftFrameDecoder.ofResponses(FrameLimits.DEFAULT);
@@ -94,7 +96,8 @@ class IncomingRaftConnectionTest {
     assertThat(client.inboundMessages())
         .map(frame -> ((ResponseFrame) frame).resultCode())
         .startsWith(Collections.nCopies(fitting, ResultCode.OK).toArray(ResultCode[]::new))
-        .endsWith(ResultCode.BUSY, ResultCode.CANCELLED, ResultCode.OK);
+        .containsSequence(ResultCode.BUSY, ResultCode.OK)
+        .endsWith(ResultCode.CANCELLED, ResultCode.OK);
   }
 
   private static ByteBuf bytes(RequestFrame request) {
