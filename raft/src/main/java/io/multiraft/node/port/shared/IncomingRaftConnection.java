@@ -348,7 +348,7 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
       if (isClient
           && bytes > MAX_SMALL_RESPONSE_BYTES
           && context.channel().bytesBeforeWritable()
-              > (isRead(response) ? 1 : 2) * MAX_UNREAD_BYTES) {
+              > (isRead(response) ? 1L : 2L) * MAX_UNREAD_BYTES) {
         return withheld(response, ResultCode.BUSY, "too many responses are unread");
       }
       return response;
