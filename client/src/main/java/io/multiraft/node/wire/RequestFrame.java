@@ -125,22 +125,15 @@ public record RequestFrame(
 
   /** Returns the request without its entries, which is enough to respond to it. */
   public RequestFrame withoutEntries() {
-    return new RequestFrame(
-        type,
-        sourceId,
-        destinationId,
-        term,
-        lastLogTerm,
-        lastLogIndex,
-        commitIndex,
-        flags,
-        groupId,
-        requestId,
-        meta,
-        List.of());
+    return with(flags, groupId, requestId, meta, List.of());
   }
 
   private RequestFrame with(int newFlags, int group, long request, byte[] blob) {
+    return with(newFlags, group, request, blob, entries);
+  }
+
+  private RequestFrame with(
+      int newFlags, int group, long request, byte[] blob, List<LogEntry> carried) {
     return new RequestFrame(
         type,
         sourceId,
@@ -153,7 +146,7 @@ public record RequestFrame(
         group,
         request,
         blob,
-        entries);
+        carried);
   }
 
   @Override
