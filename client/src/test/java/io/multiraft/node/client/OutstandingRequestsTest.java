@@ -9,6 +9,17 @@ import org.junit.jupiter.api.Test;
 
 class OutstandingRequestsTest {
   @Test
+  void continuationOfAFailedRequestHasItsRoom() {
+    OutstandingRequests outstanding = new OutstandingRequests(1, 10);
+    CompletableFuture<byte[]> result = outstanding.admit(10);
+    CompletableFuture<Boolean> hadRoom = result.handle((none, failure) -> outstanding.hasRoom());
+
+    result.completeExceptionally(new IllegalStateException("asked to fail"));
+
+    assertThat(hadRoom).isCompletedWithValue(true);
+  }
+
+  @Test
   void everyEndFreesTheRoomOnce() {
     OutstandingRequests outstanding = new OutstandingRequests(1, 10);
     List<Consumer<CompletableFuture<byte[]>>> ends =

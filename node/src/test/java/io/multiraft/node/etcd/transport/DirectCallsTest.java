@@ -642,6 +642,7 @@ class DirectCallsTest {
     assertThat(refusal.streamId()).isEqualTo(2 * StreamLimit.MAX_UNCONFIRMED_STREAMS + 1);
     assertThat(ByteBuffer.wrap(refusal.payload()).getInt())
         .isEqualTo(Http2Error.REFUSED_STREAM.code());
+    client.awaitEnd();
   }
 
   @Test
