@@ -157,6 +157,9 @@ final class LogWriter implements LogDriver.Steps {
           if (stopping) {
             writeCleanEnd();
           } else {
+            if (space.isLow()) {
+              purger.spaceIsLow(driver.nanoTime());
+            }
             purger.afterSync(this::runInBackground);
             if (purger.hasWork()) {
               driver.workAvailable();
@@ -171,9 +174,16 @@ final class LogWriter implements LogDriver.Steps {
     driver.runInBackground(
         () -> {
           task.run();
-          submitted.add(WAKE);
-          driver.workAvailable();
+          wake();
         });
+  }
+
+  /** Makes sure that another round begins. Any thread. */
+  void wake() {
+    if (!submitted.contains(WAKE)) { // they would pile up while the disk hangs
+      submitted.add(WAKE);
+    }
+    driver.workAvailable();
   }
 
   @Override

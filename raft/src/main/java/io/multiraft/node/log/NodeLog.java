@@ -129,7 +129,11 @@ public final class NodeLog implements AutoCloseable {
    * Any thread.
    */
   public boolean checkSpace() {
-    return space.check();
+    boolean low = space.check();
+    if (low) {
+      writer.wake(); // it asks groups to release old segments
+    }
+    return low;
   }
 
   /** The state of the log when it was opened. */

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,7 @@ final class SegmentPurger {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentPurger.class);
 
   private static final int MAX_GROUPS_PER_SYNC = 512;
+  private static final int MAX_LOGGED_GROUPS = 5;
 
   /** To write a tail of this size again costs less than a snapshot. */
   private static final long SMALL_TAIL_BYTES = 256 << 10;
@@ -30,17 +33,23 @@ final class SegmentPurger {
   /** A tail that is written again is in memory as a whole. */
   private static final long MAX_REWRITTEN_BYTES = 64 << 20;
 
+  /** How often groups are asked to release the oldest segment while no new one starts. */
+  static final long LOW_SPACE_REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   private final Segments segments;
   private final LogState state;
   private final long maxLogBytes;
   private final List<Segment> inOrder;
 
-  private Consumer<PinnedSegment> onPinnedSegment = pinned -> {};
+  private volatile Consumer<PinnedSegment> onPinnedSegment = pinned -> {};
 
   /** The last segment for which groups were reported, and how often it was reported again. */
   private long reportedSequence;
 
   private int timesReported;
+
+  /** When space was last found low and groups were asked; empty if never. */
+  private OptionalLong lowSpaceReportNanos = OptionalLong.empty();
 
   /**
    * How many bytes may be written again: no more than new ones were written, or else a log with
@@ -78,6 +87,16 @@ final class SegmentPurger {
     inOrder.add(next);
     pinnedAtReleases = -1;
     reportPinningGroups();
+  }
+
+  /** Writes are refused, so that no new segment will start. Rewriting would take more space. */
+  void spaceIsLow(long nowNanos) {
+    creditBytes = 0;
+    if (lowSpaceReportNanos.isEmpty()
+        || nowNanos - lowSpaceReportNanos.getAsLong() >= LOW_SPACE_REPORT_NANOS) {
+      lowSpaceReportNanos = OptionalLong.of(nowNanos);
+      reportPinningGroups();
+    }
   }
 
   /** Whether there is something to write or delete even if nobody submits anything. */
@@ -138,6 +157,7 @@ final class SegmentPurger {
     deleting = true;
     long firstKept = oldest().header().sequence();
     background.execute(() -> deleteBefore(firstKept));
+    reportPinningGroups(); // else a log that is beyond its bound would never shrink
   }
 
   private void deleteBefore(long sequence) {
@@ -191,24 +211,35 @@ final class SegmentPurger {
     }
     timesReported = reportedSequence == oldest().header().sequence() ? timesReported + 1 : 0;
     reportedSequence = oldest().header().sequence();
+    List<Integer> groupIds = new ArrayList<>();
     state
         .segmentContents(oldest().header().baseOffset())
         .entries()
         .forEach(
             (groupId, entries) -> {
               if (isNeeded(groupId, entries)) {
+                groupIds.add(groupId);
                 report(groupId, entries.maxIndex());
               }
             });
+    if (!groupIds.isEmpty()) {
+      LOG.info(
+          "The log has reached its bound; groups asked to release its oldest segment: {}, such as {}",
+          groupIds.size(),
+          groupIds.subList(0, Math.min(groupIds.size(), MAX_LOGGED_GROUPS)));
+    }
   }
 
   private void report(int groupId, long lastIndex) {
     long tailBytes = state.entryBytes(groupId);
-    boolean small = tailBytes <= SMALL_TAIL_BYTES;
+    // Rewriting frees nothing, so all small tails together must fit into the log with room to
+    // spare.
+    boolean small =
+        tailBytes <= Math.min(SMALL_TAIL_BYTES, maxLogBytes / 2 / state.groups().size());
     if ((small || timesReported > 0) && tailBytes <= creditBytes) {
       creditBytes -= tailBytes;
       onPinnedSegment.accept(new PinnedSegment(groupId, lastIndex, tailBytes, Remedy.REWRITE));
-    } else if (!small) {
+    } else {
       onPinnedSegment.accept(new PinnedSegment(groupId, lastIndex, tailBytes, Remedy.SNAPSHOT));
     }
   }

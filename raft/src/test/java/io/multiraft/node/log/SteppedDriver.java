@@ -7,6 +7,7 @@ final class SteppedDriver implements LogDriver {
   private boolean available;
   private Runnable background;
   private int stepsLeft;
+  private long nanos;
 
   SteppedDriver() {
     this(0);
@@ -65,8 +66,12 @@ final class SteppedDriver implements LogDriver {
     awaitBackground();
   }
 
+  void pass(long moreNanos) {
+    nanos += moreNanos;
+  }
+
   @Override
   public long nanoTime() {
-    return 0;
+    return nanos;
   }
 }

@@ -102,7 +102,7 @@ public final class GroupManager {
   private void unpinSegment(PinnedSegment held) {
     Replica group = registry.running(held.groupId());
     if (group != null) {
-      LOG.info("Log segment cannot be deleted because of {}: {}", group, held);
+      LOG.debug("Log segment cannot be deleted because of {}: {}", group, held);
       group.unpinSegment(held);
     }
   }

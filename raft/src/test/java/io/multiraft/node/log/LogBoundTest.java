@@ -1,0 +1,157 @@
+package io.multiraft.node.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.multiraft.node.faults.SimulatedFiles;
+import io.multiraft.node.log.PinnedSegment.Remedy;
+import io.multiraft.node.log.file.NodeIdentity;
+import io.multiraft.node.raft.core.HardState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The log keeps to its bound if groups do what it asks of them, and no more than that. */
+class LogBoundTest {
+  private static final Path DIRECTORY = Path.of("/data");
+  private static final int SEGMENT_BYTES = 16 << 10;
+  private static final int SEGMENTS = 8;
+  private static final int RESERVE_BYTES = 1 << 20;
+
+  private final SimulatedFiles files = new SimulatedFiles();
+  private final Map<Integer, GroupLog> groups = new TreeMap<>();
+  private final Queue<PinnedSegment> asked = new ArrayDeque<>();
+  private final List<Remedy> applied = new ArrayList<>();
+  private SteppedDriver driver;
+
+  /** Writing such tails again frees nothing, however small each of them is. */
+  @Test
+  void manySmallTailsAreCompacted() throws Exception {
+    try (NodeLog log = open(20)) {
+      for (int i = 0; i < 50; i++) {
+        writeToEachAndObey(log);
+
+        assertThat(log.metrics().segments()).isLessThanOrEqualTo(SEGMENTS + 3);
+      }
+      assertThat(applied).containsOnly(Remedy.SNAPSHOT);
+    }
+  }
+
+  /** Each start begins a segment. */
+  @Test
+  void restartsDoNotEnlargeTheLog() throws Exception {
+    for (int start = 0; start < 20; start++) {
+      try (NodeLog log = open(1)) {
+        for (int i = 0; i < (start == 0 ? 200 : 20); i++) {
+          writeToEachAndObey(log);
+        }
+
+        assertThat(log.metrics().segments()).isLessThanOrEqualTo(2 * SEGMENTS + 2);
+      }
+    }
+    try (NodeLog log = open(1)) {
+      for (int i = 0; i < 400; i++) {
+        writeToEachAndObey(log);
+      }
+
+      assertThat(log.metrics().segments()).isLessThanOrEqualTo(SEGMENTS + 2);
+    }
+  }
+
+  /** Writes are refused then, so that no new segment would give the occasion. */
+  @Test
+  void asksAgainWhileSpaceIsLow() throws Exception {
+    try (NodeLog log = open(1)) {
+      while (log.metrics().segments() < 3 * SEGMENTS) {
+        write(log, groups.get(1));
+      }
+      asked.clear(); // the state machine hangs
+      files.usableBytes(RESERVE_BYTES - 1);
+
+      checkSpace(log);
+      assertThat(asked).hasSize(1);
+      asked.clear();
+      checkSpace(log);
+      assertThat(asked).as("not with each check").isEmpty();
+
+      driver.pass(SegmentPurger.LOW_SPACE_REPORT_NANOS);
+      checkSpace(log);
+      obey(log);
+
+      assertThat(log.metrics().segments()).isLessThanOrEqualTo(SEGMENTS + 1);
+      assertThat(applied).as("a rewrite would take space").containsOnly(Remedy.SNAPSHOT);
+    }
+  }
+
+  private void checkSpace(NodeLog log) {
+    assertThat(log.checkSpace()).isTrue();
+    drain();
+  }
+
+  private void writeToEachAndObey(NodeLog log) {
+    for (GroupLog group : groups.values()) {
+      write(log, group);
+      obey(log);
+    }
+  }
+
+  private void write(NodeLog log, GroupLog group) {
+    long index = group.lastIndex() + 1;
+    group.append(index, NodeLogTest.entries(1, (int) index, 1, 1000));
+    group.stage(new HardState(1, 1, index));
+    submit(log, group);
+  }
+
+  private void obey(NodeLog log) {
+    for (PinnedSegment pinned = asked.poll(); pinned != null; pinned = asked.poll()) {
+      GroupLog group = groups.get(pinned.groupId());
+      applied.add(pinned.remedy());
+      if (pinned.remedy() == Remedy.REWRITE) {
+        group.rewriteTail();
+      } else if (pinned.lastIndex() >= group.firstIndex()) {
+        group.compact(pinned.lastIndex() + 1, Workload.snapshot(group.lastIndex(), 1));
+      }
+      submit(log, group);
+    }
+  }
+
+  private void submit(NodeLog log, GroupLog group) {
+    log.submit(new Batch(Runnable::run).add(group));
+    drain();
+  }
+
+  private void drain() {
+    while (driver.step()) {
+      continue;
+    }
+  }
+
+  private NodeLog open(int groupCount) throws IOException {
+    NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1);
+    identity.close();
+    driver = new SteppedDriver();
+    NodeLogConfig config =
+        new NodeLogConfig(
+            identity, SEGMENT_BYTES, 1 << 20, 100, 100, SEGMENTS * SEGMENT_BYTES, RESERVE_BYTES);
+    NodeLog log =
+        NodeLog.open(
+            files,
+            DIRECTORY,
+            config,
+            driver,
+            e -> {
+              throw new AssertionError(e);
+            });
+    log.onPinnedSegment(asked::add);
+    log.recovered().groups().forEach(group -> groups.put(group.log().groupId(), group.log()));
+    for (int id = 1; id <= groupCount; id++) {
+      groups.computeIfAbsent(id, missing -> log.create(NodeLogTest.created(missing, 1)));
+    }
+    return log;
+  }
+}
