@@ -289,6 +289,30 @@ class GroupFailureIsolationTest {
     }
   }
 
+  /** At its bound the log asks with each new segment, and a snapshot writes the whole state. */
+  @Test
+  void compactsWithoutAnotherSnapshotIfTheLastOneSuffices() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, 1)) {
+      cluster.addGroup(1);
+      RaftServer member = cluster.member(1, 1);
+      member.append("a".getBytes(UTF_8)).get(30, TimeUnit.SECONDS);
+      long index = member.snapshot().get(30, TimeUnit.SECONDS);
+      member.append("b".getBytes(UTF_8)).get(30, TimeUnit.SECONDS);
+
+      ReplicaInspector.unpinSegment(member, index);
+      await()
+          .atMost(30, TimeUnit.SECONDS)
+          .until(() -> ReplicaInspector.log(member).firstIndex() == index + 1);
+      member.readBarrier().get(30, TimeUnit.SECONDS); // the status is up to date after it
+      assertThat(member.status().snapshotIndex()).isEqualTo(index);
+
+      ReplicaInspector.unpinSegment(member, index + 1);
+      await()
+          .atMost(30, TimeUnit.SECONDS)
+          .until(() -> member.status().snapshotIndex() == index + 1);
+    }
+  }
+
   @Test
   void canStopNodeDuringGroupRemoval() throws Exception {
     try (TestCluster cluster = new TestCluster(directory, 1)) {

@@ -94,6 +94,11 @@ public final class DurableSnapshots implements StateSource {
     return newest.map(SnapshotMeta::index).orElse(0L);
   }
 
+  /** Whether the newest snapshot includes this entry, and is not known to be damaged. */
+  boolean hasSnapshotWith(long index) {
+    return snapshotIndex() >= index && !damagedIndices.contains(snapshotIndex());
+  }
+
   /** Adds a durable snapshot. */
   public void add(SnapshotMeta meta) {
     if (meta.index() >= index()) {

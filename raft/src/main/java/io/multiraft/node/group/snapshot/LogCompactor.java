@@ -59,7 +59,7 @@ final class LogCompactor {
     long from = firstRequired(appliedIndex); // the newest snapshot may be ahead of it
     if (from > log.firstIndex()) {
       log.compact(from, newest);
-      LOG.info("Compacted the log of {} to start at {}, to free disk space", group, from);
+      LOG.debug("Compacted the log of {} to start at {}, to free disk space", group, from);
       group.refreshStatus();
     }
   }

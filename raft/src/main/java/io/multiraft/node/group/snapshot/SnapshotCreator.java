@@ -137,7 +137,15 @@ public final class SnapshotCreator implements SnapshotCallback {
    */
   public void compact(long lastIndex) {
     compactor.require(lastIndex);
-    begin();
+    if (saved.hasSnapshotWith(lastIndex) && !replacing) {
+      compactRequired();
+    } else {
+      begin();
+    }
+  }
+
+  private void compactRequired() {
+    saved.newestMeta().ifPresent(meta -> compactor.compactRequired(meta, applier.appliedIndex()));
   }
 
   /** Takes a snapshot for a follower, after which the log continues. */
@@ -192,7 +200,7 @@ public final class SnapshotCreator implements SnapshotCallback {
         applier.snapshot(this);
       }
     } else {
-      saved.newestMeta().ifPresent(meta -> compactor.compactRequired(meta, applier.appliedIndex()));
+      compactRequired();
       waitingFollowers.clear(); // they ask again
       finish();
     }
