@@ -84,6 +84,12 @@ class QuotaIT {
       assertThat(setQuota(cluster, follower, "0").statusCode()).isEqualTo(400);
       assertThat(setQuota(cluster, follower, "20000").statusCode()).isEqualTo(200);
       awaitShown(cluster, 20_000, List.of());
+
+      cluster.stop(follower % 3 + 1);
+      cluster.stop((follower + 1) % 3 + 1);
+      assertThat(setQuota(cluster, follower, "20000").body())
+          .as("alone, it cannot know that this is still the group's quota")
+          .contains("quota-not-set");
     }
   }
 }

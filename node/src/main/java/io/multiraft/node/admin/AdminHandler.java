@@ -48,6 +48,9 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final int MAX_BODY_BYTES = 8 << 20;
   private static final int IDLE_SECONDS = 120;
 
+  /** How long the node may work on a request, such as for the snapshot of a large group. */
+  private static final int MAX_WORK_SECONDS = 3_600;
+
   private static final int MAX_WAITING_REQUESTS = 64;
 
   private final AdminRoutes routes;
@@ -56,6 +59,9 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final Queue<FullHttpRequest> waiting = new ArrayDeque<>();
   private boolean answering;
   private boolean watching;
+
+  /** How much longer the connection may be idle, while the node works on a request. */
+  private int workSecondsLeft;
 
   /** The way to etcd's API; null before the first request for it. */
   private GatewayConnection etcd;
@@ -129,6 +135,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       watch(context, parsed, keepAlive);
       return;
     }
+    workSecondsLeft = MAX_WORK_SECONDS;
     reply(parsed)
         .whenComplete(
             (reply, failure) ->
@@ -243,6 +250,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   private void write(ChannelHandlerContext context, Reply reply, boolean keepAlive) {
+    workSecondsLeft = 0;
     if (reply.body() instanceof Backup backup) {
       BackupStream stream = new BackupStream(backup);
       if (context.channel().isActive()) {
@@ -327,7 +335,10 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     boolean waitsForEtcd = callingEtcd && context.channel().isWritable();
     if (event instanceof IdleStateEvent && !watching && !waitsForEtcd) {
-      context.close();
+      workSecondsLeft -= IDLE_SECONDS;
+      if (workSecondsLeft <= 0) {
+        context.close();
+      }
     }
   }
 

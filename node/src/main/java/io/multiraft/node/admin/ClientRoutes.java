@@ -59,7 +59,7 @@ final class ClientRoutes {
     SetClients body = Documents.read(request.body(), SetClients.class);
     ClientList clients = body.toList();
     RaftServer server = lookup.member(request.groupId(), body.uid());
-    if (!(server.stateMachine() instanceof KeyValueStateMachine store) || releases.isEmpty()) {
+    if (!(server.stateMachine() instanceof KeyValueStateMachine) || releases.isEmpty()) {
       throw new ProblemException(
           409, "no-clients", "group " + request.groupId() + " has no clients of etcd's API here");
     }
@@ -67,10 +67,14 @@ final class ClientRoutes {
         .readBarrier() // to know the clients that the group has now
         .thenCompose(
             upToDate ->
-                clients.isEmpty() && store.auth().clients().isEmpty()
+                clients.isEmpty() && !hasClients(server)
                     ? CompletableFuture.completedFuture(null)
                     : replace(server, releases.get(), clients))
         .handle((done, failure) -> reply(request, failure));
+  }
+
+  private static boolean hasClients(RaftServer server) {
+    return !((KeyValueStateMachine) server.stateMachine()).auth().clients().isEmpty();
   }
 
   /** Members of older releases would stop at the command, also if it has no clients. */

@@ -100,11 +100,11 @@ final class GroupWatch extends ChannelInboundHandlerAdapter {
                 .map(this::line)
                 .toList());
       }
-      if (syncedAt >= 0 && (changes.isEmpty() || cursor >= syncedAt)) {
-        syncedAt = -1;
-        write(List.of(line("synced", Math.max(cursor, 0))));
-      }
       if (changes.size() < CHANGES_PER_WRITE) {
+        if (syncedAt >= 0) { // not before, since groups that change move to the end of the list
+          syncedAt = -1;
+          write(List.of(line("synced", cursor)));
+        }
         return;
       }
     }

@@ -95,17 +95,23 @@ final class StateRoutes {
       throw new IllegalArgumentException("quotaBytes must be 1 or more");
     }
     RaftServer server = lookup.member(request.groupId(), body.uid());
-    if (!(server.stateMachine() instanceof KeyValueStateMachine store)) {
+    if (!(server.stateMachine() instanceof KeyValueStateMachine)) {
       throw new ProblemException(
           409, "no-quota", "the state machine of group " + request.groupId() + " has no quota");
     }
-    if (store.quota().maxBytes() == body.quotaBytes()) {
-      return CompletableFuture.completedFuture(Reply.json(200, lookup.document(request.groupId())));
+    return server
+        .readBarrier() // to know the quota that the group has now
+        .thenCompose(upToDate -> setQuota(server, body.quotaBytes()))
+        .handle(answer("quota-not-set", () -> Reply.json(200, lookup.document(request.groupId()))));
+  }
+
+  private static CompletableFuture<Void> setQuota(RaftServer server, long bytes) {
+    if (((KeyValueStateMachine) server.stateMachine()).quota().maxBytes() == bytes) {
+      return CompletableFuture.completedFuture(null);
     }
     return server
-        .append(new KvCommand.SetQuota(body.quotaBytes()).encode())
-        .thenCompose(committed -> server.readBarrier()) // this follower may not have applied it yet
-        .handle(answer("quota-not-set", () -> Reply.json(200, lookup.document(request.groupId()))));
+        .append(new KvCommand.SetQuota(bytes).encode())
+        .thenCompose(committed -> server.readBarrier()); // this follower may not have applied it
   }
 
   /** {@code POST /v1/groups/{id}/owner}. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AdminHandlerTest {
-  /** Serves only etcd's API, whose calls never end. */
+  /** Neither calls of etcd's API nor other requests ever end. */
   private static EmbeddedChannel connect() {
     LocalConnection busy = new LocalConnection(null, call -> {}, null);
     JsonGateway gateway =
@@ -30,9 +30,25 @@ class AdminHandlerTest {
     PortMetrics metrics = new PortMetrics(new SimpleMeterRegistry());
     EmbeddedChannel connection = new EmbeddedChannel();
     connection.attr(ConnectionAttributes.IDENTITY).set(new Identity.PlainText(true));
-    new AdminRoutes(null, null, null, null, metrics, 60, services, Runnable::run)
+    new AdminRoutes(null, null, null, null, metrics, 60, services, work -> {})
         .install(connection.pipeline());
     return connection;
+  }
+
+  /** The snapshot of a large group takes minutes, in which nothing is sent. */
+  @Test
+  void waitsLongerForItsOwnWork() {
+    EmbeddedChannel connection = connect();
+    connection.writeInbound(
+        Unpooled.copiedBuffer("GET /v1/groups/1/backup?uid=u HTTP/1.1\r\n\r\n", US_ASCII));
+
+    int idlePeriods = 0;
+    while (connection.isOpen() && idlePeriods < 1_000) {
+      connection.pipeline().fireUserEventTriggered(IdleStateEvent.ALL_IDLE_STATE_EVENT);
+      idlePeriods++;
+    }
+
+    assertThat(idlePeriods).as("an hour, in periods of two minutes").isEqualTo(30);
   }
 
   @Test
