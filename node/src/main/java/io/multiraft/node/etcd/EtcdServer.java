@@ -142,6 +142,7 @@ public final class EtcdServer implements AutoCloseable {
     UnaryCalls calls = new UnaryCalls(config.timeouts().requestMillis(), onFatal);
     LeaderWatchdog leaders = new LeaderWatchdog();
     WatchService watches = new WatchService(workers, leaders);
+    LeaseService leases = new LeaseService(calls, leaders);
     KvService kv = new KvService(calls);
     EtcdServices services =
         new EtcdServices(
@@ -150,7 +151,7 @@ public final class EtcdServer implements AutoCloseable {
                 new ClusterService(calls),
                 new MaintenanceService(calls),
                 watches,
-                new LeaseService(calls, leaders),
+                leases,
                 new LockService(calls, workers),
                 new AuthService(calls, releases, new Passwords(Math.max(1, workerThreads / 2))),
                 new ElectionService(calls, workers),
@@ -200,9 +201,10 @@ public final class EtcdServer implements AutoCloseable {
             .callExecutor(new CallExecutors((call, headers) -> LocalConnection.attributes(headers)))
             .build();
     localChannel = InProcessChannelBuilder.forName(address.id()).directExecutor().build();
-    LeaseExpirer leases =
+    LeaseExpirer expirer =
         new LeaseExpirer(groups, leaseHolders, config.timeouts().electionMillis());
-    periodicTasks.every(CHECK_MILLIS, leases::check);
+    periodicTasks.every(CHECK_MILLIS, leases::flushRenewals);
+    periodicTasks.every(CHECK_MILLIS, expirer::check);
     periodicTasks.every(CHECK_MILLIS, groupCalls::closeRevokedCalls);
     periodicTasks.every(
         CHECK_MILLIS, () -> leaders.check(CHECK_MILLIS, 3 * config.timeouts().electionMillis()));

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Batches the lease renewals of one group. Renewals are replicated, so that every member knows them
  * (docs/decisions). This node proposes one command at a time; renewals that arrive meanwhile share
- * the next one.
+ * the next one, which is proposed when that one is applied or by {@link #flush}.
  */
 final class KeepAliveQueue {
   private static final int MAX_LEASES = 1_000;
@@ -19,12 +19,15 @@ final class KeepAliveQueue {
   /** More than a group's clients send during an election. */
   static final int MAX_WAITING = 50_000;
 
+  /** Commands that are proposed but not applied; enough for all waiting renewals. */
+  static final int MAX_PENDING_COMMANDS = 64;
+
   private record Renewal(long leaseId, CompletableFuture<Long> ttlSeconds) {}
 
   private final RaftServer server;
   private final Runnable onIdle;
   private final List<Renewal> waiting = new ArrayList<>();
-  private boolean proposing;
+  private int pendingCommands;
   private boolean retired;
 
   /**
@@ -43,7 +46,6 @@ final class KeepAliveQueue {
    */
   boolean renew(long leaseId, CompletableFuture<Long> ttlSeconds) {
     boolean full;
-    boolean begins;
     synchronized (this) {
       if (retired) {
         return false;
@@ -55,16 +57,25 @@ final class KeepAliveQueue {
       if (!full) {
         waiting.add(new Renewal(leaseId, ttlSeconds));
       }
-      begins = !proposing;
-      proposing = true;
     }
     if (full) {
       ttlSeconds.completeExceptionally(
           new RaftException(RaftException.Reason.OVERLOADED, "too many leases are being renewed"));
-    } else if (begins) {
-      proposeNext();
+    } else {
+      proposeNext(1);
     }
     return true;
+  }
+
+  /**
+   * Proposes the waiting renewals without waiting for earlier commands. Called periodically, so
+   * that a renewal precedes its lease's expiry in the log even if applying is slow.
+   */
+  void flush() {
+    int proposed;
+    do {
+      proposed = proposeNext(MAX_PENDING_COMMANDS);
+    } while (proposed == MAX_LEASES);
   }
 
   /** Called with the lock held. */
@@ -72,26 +83,43 @@ final class KeepAliveQueue {
     waiting.removeIf(renewal -> renewal.ttlSeconds.isDone());
   }
 
-  private void proposeNext() {
+  /** Proposes a batch unless that many commands are pending; returns its size. */
+  private int proposeNext(int maxPendingCommands) {
     List<Renewal> batch;
+    boolean idle;
     synchronized (this) {
+      if (retired || pendingCommands >= maxPendingCommands) {
+        return 0;
+      }
       removeCompleted();
       int size = Math.min(waiting.size(), MAX_LEASES);
       batch = List.copyOf(waiting.subList(0, size));
       waiting.subList(0, size).clear();
-      retired = batch.isEmpty();
+      if (!batch.isEmpty()) {
+        pendingCommands++;
+      }
+      idle = pendingCommands == 0;
+      retired = idle;
     }
-    if (batch.isEmpty()) {
+    if (idle) {
       onIdle.run();
-      return;
+    } else if (!batch.isEmpty()) {
+      propose(batch);
     }
+    return batch.size();
+  }
+
+  private void propose(List<Renewal> batch) {
     List<Long> ids = batch.stream().map(Renewal::leaseId).toList();
     server
         .append(new KvCommand.LeaseKeepAlive(ids).encode())
         .whenComplete(
             (result, failure) -> {
               answer(batch, result, failure);
-              proposeNext();
+              synchronized (this) {
+                pendingCommands--;
+              }
+              proposeNext(1);
             });
   }
 

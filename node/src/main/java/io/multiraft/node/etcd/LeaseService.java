@@ -119,6 +119,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
     return ttl;
   }
 
+  /** Proposes the renewals that wait for an earlier command; called periodically. */
+  void flushRenewals() {
+    keepAlives.values().forEach(KeepAliveQueue::flush);
+  }
+
   @Override
   public void leaseTimeToLive(
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> observer) {

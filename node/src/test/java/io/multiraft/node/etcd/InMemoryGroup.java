@@ -47,6 +47,11 @@ public final class InMemoryGroup implements RaftServer {
   /** Futures that append returned while silent. */
   public final List<CompletableFuture<byte[]>> unanswered = new CopyOnWriteArrayList<>();
 
+  /** Whether commands wait in the log until {@link #resume}. */
+  volatile boolean stalled;
+
+  private final List<Runnable> unapplied = new CopyOnWriteArrayList<>();
+
   volatile int appends;
 
   volatile Role role = Role.LEADER;
@@ -103,10 +108,25 @@ public final class InMemoryGroup implements RaftServer {
       return answer;
     } else if (failure != null) {
       return CompletableFuture.failedFuture(failure);
+    } else if (stalled) {
+      CompletableFuture<byte[]> result = new CompletableFuture<>();
+      unapplied.add(() -> result.complete(apply(command)));
+      return result;
     }
+    return CompletableFuture.completedFuture(apply(command));
+  }
+
+  private byte[] apply(byte[] command) {
     lastIndex++;
-    return CompletableFuture.completedFuture(
-        store.apply(List.of(new CommittedEntry(lastIndex, term, command))).get(0));
+    return store.apply(List.of(new CommittedEntry(lastIndex, term, command))).get(0);
+  }
+
+  /** Applies the commands that were appended while {@link #stalled}, in order. */
+  synchronized void resume() {
+    while (!unapplied.isEmpty()) {
+      unapplied.remove(0).run();
+    }
+    stalled = false;
   }
 
   @Override

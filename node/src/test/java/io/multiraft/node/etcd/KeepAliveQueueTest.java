@@ -2,9 +2,19 @@ package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.multiraft.node.RaftException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +50,54 @@ class KeepAliveQueueTest {
     group.silent = false;
     group.unanswered.get(0).completeExceptionally(new AssertionError("a test"));
     assertThat(last).as("all others have their turn").isCompletedWithValue(0L);
+  }
+
+  @Test
+  void flushProposesAllWaitingRenewals() {
+    group.stalled = true;
+    for (int i = 0; i < KeepAliveQueue.MAX_WAITING; i++) {
+      renew(i);
+    }
+    queue.flush();
+    int flushed = group.appends;
+    queue.flush();
+    assertThat(idle).hasValue(0);
+    group.resume();
+    assertThat(group.appends).as("none were left").isEqualTo(flushed);
+    queue.flush();
+    assertThat(idle).hasValue(1);
+  }
+
+  @Test
+  void limitsPendingCommands() {
+    group.stalled = true;
+    for (int i = 0; i < KeepAliveQueue.MAX_PENDING_COMMANDS; i++) {
+      renew(i);
+      queue.flush();
+    }
+    CompletableFuture<Long> last = renew(1);
+    queue.flush();
+    assertThat(group.appends).isEqualTo(KeepAliveQueue.MAX_PENDING_COMMANDS);
+    group.resume();
+    assertThat(last).isCompletedWithValue(0L);
+  }
+
+  @Test
+  void serverFlushesPeriodically() throws Exception {
+    group.silent = true;
+    try (EtcdPort port = new EtcdPort(Optional.of("team-a.default"), 600_000, group)) {
+      ManagedChannel channel = RealEtcd.connect(port.port());
+      try {
+        ClientCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call =
+            channel.newCall(LeaseGrpc.getLeaseKeepAliveMethod(), CallOptions.DEFAULT);
+        call.start(new ClientCall.Listener<>() {}, new Metadata());
+        call.sendMessage(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+        call.sendMessage(LeaseKeepAliveRequest.newBuilder().setID(2).build());
+        await().atMost(60, TimeUnit.SECONDS).until(() -> group.unanswered.size() == 2);
+      } finally {
+        channel.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
+      }
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.multiraft.node.kv.Lease;
 import io.multiraft.node.raft.Role;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -153,6 +154,32 @@ class LeaseExpirerTest {
   @Test
   void retriesExpiryAfterOverload() {
     runsOutWhileCommandsAreRefused(RaftException.Reason.OVERLOADED);
+    assertThat(lease()).isEmpty();
+  }
+
+  @Test
+  void keepsLeaseRenewedWhileApplyIsStalled() {
+    grant();
+    KeepAliveQueue renewals = new KeepAliveQueue(group, () -> {});
+    group.stalled = true;
+    renewals.renew(LEASE + 1, new CompletableFuture<>());
+    CompletableFuture<Long> ttl = new CompletableFuture<>();
+    renewals.renew(LEASE, ttl);
+    renewals.flush();
+    passes(TTL_SECONDS);
+    keeper.check();
+    group.resume();
+    assertThat(lease()).isPresent();
+    assertThat(ttl).isCompletedWithValue(TTL_SECONDS);
+  }
+
+  @Test
+  void revokesAbandonedLeaseWhileApplyIsStalled() {
+    grant();
+    group.stalled = true;
+    passes(TTL_SECONDS);
+    keeper.check();
+    group.resume();
     assertThat(lease()).isEmpty();
   }
 
