@@ -17,9 +17,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.etcd.KeyQueue.Place;
-import io.multiraft.node.etcd.transport.GrpcStatus;
-import io.multiraft.node.kv.KvException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -30,10 +27,12 @@ import java.util.concurrent.Executor;
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private final UnaryCalls calls;
   private final Executor workers;
+  private final LeaderWatchdog leaders;
 
-  ElectionService(UnaryCalls calls, Executor workers) {
+  ElectionService(UnaryCalls calls, Executor workers, LeaderWatchdog leaders) {
     this.calls = calls;
     this.workers = workers;
+    this.leaders = leaders;
   }
 
   private KeyQueue queue(ByteString name) {
@@ -152,45 +151,10 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         .build();
   }
 
-  /** Sends the leader's latest value whenever it changes; slow clients may miss some. */
   @Override
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
-    KeyQueue queue = queue(request.getName());
     ServerCallStreamObserver<LeaderResponse> client =
         (ServerCallStreamObserver<LeaderResponse>) observer;
-    StoreCondition condition =
-        new StoreCondition(
-            queue.group().store(),
-            workers,
-            new StoreCondition.Condition() {
-              private long sentRevision;
-
-              @Override
-              public boolean isMet() throws KvException {
-                Optional<KeyValue> leader = queue.oldest();
-                if (leader.isPresent()
-                    && leader.get().getModRevision() != sentRevision
-                    && client.isReady()) {
-                  sentRevision = leader.get().getModRevision();
-                  client.onNext(response(queue, leader.get()));
-                }
-                return client.isCancelled();
-              }
-            },
-            failure -> client.onError(GrpcStatus.of(failure)));
-    client.setOnReadyHandler(condition::advanced);
-    client.setOnCancelHandler(condition::close);
-    queue
-        .group()
-        .server()
-        .readBarrier()
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                client.onError(GrpcStatus.of(failure));
-              } else {
-                condition.open();
-              }
-            });
+    new ObserveStream(queue(request.getName()), client, workers, leaders).open();
   }
 }

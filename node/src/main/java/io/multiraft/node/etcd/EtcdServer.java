@@ -154,7 +154,7 @@ public final class EtcdServer implements AutoCloseable {
                 leases,
                 new LockService(calls, workers),
                 new AuthService(calls, releases, new Passwords(Math.max(1, workerThreads / 2))),
-                new ElectionService(calls, workers),
+                new ElectionService(calls, workers, leaders),
                 health.service(),
                 ProtoReflectionServiceV1.newInstance()),
             new ExtraMethods(calls),
