@@ -3,8 +3,11 @@ package io.multiraft.node.etcd.gateway;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
@@ -19,6 +22,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts between the messages of etcd's API and JSON, with the names of fields as in etcd. */
 final class JsonMessages {
@@ -26,6 +30,9 @@ final class JsonMessages {
   private static final int MAX_TOKENS = 200_000;
 
   private static final int MAX_DEPTH = 100;
+
+  /** The time to parse a number grows with the square of its length. */
+  private static final int MAX_NUMBER_CHARS = 100;
 
   /** For the names of fields in a message with a few keys. */
   private static final int SPARE_BYTES = 512;
@@ -54,7 +61,7 @@ final class JsonMessages {
   static List<DynamicMessage> parse(byte[] body, Descriptor type) throws StatusException {
     List<DynamicMessage> messages = new ArrayList<>();
     try {
-      for (String object : split(new String(body, StandardCharsets.UTF_8))) {
+      for (String object : split(new String(body, StandardCharsets.UTF_8), type)) {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         PARSER.merge(object, message);
         messages.add(message.build());
@@ -73,7 +80,7 @@ final class JsonMessages {
     return Status.INVALID_ARGUMENT.withDescription("invalid JSON: " + why).asException();
   }
 
-  private static List<String> split(String text) throws IOException {
+  private static List<String> split(String text, Descriptor type) throws IOException {
     List<String> objects = new ArrayList<>();
     try (JsonParser parser = FACTORY.createParser(text)) {
       while (parser.nextToken() != null) {
@@ -81,11 +88,52 @@ final class JsonMessages {
           throw new InvalidProtocolBufferException("the request must be an object");
         }
         int start = (int) parser.currentTokenLocation().getCharOffset();
-        parser.skipChildren();
+        checkNumbers(parser, type);
         objects.add(text.substring(start, (int) parser.currentLocation().getCharOffset()));
       }
     }
     return objects;
+  }
+
+  /** Reads to the end of the current object, and refuses numbers that are too long. */
+  private static void checkNumbers(JsonParser parser, Descriptor type) throws IOException {
+    while (parser.nextToken() == JsonToken.FIELD_NAME) {
+      Optional<FieldDescriptor> field = findField(type, parser.currentName());
+      parser.nextToken();
+      if (field.isPresent()) {
+        checkValue(parser, field.get());
+      } else {
+        parser.skipChildren();
+      }
+    }
+  }
+
+  private static Optional<FieldDescriptor> findField(Descriptor type, String name) {
+    return type.getFields().stream()
+        .filter(field -> field.getName().equals(name) || field.getJsonName().equals(name))
+        .findFirst();
+  }
+
+  private static void checkValue(JsonParser parser, FieldDescriptor field) throws IOException {
+    if (parser.isExpectedStartArrayToken()) {
+      // also if the field is not repeated: JsonFormat takes [1] for 1
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        checkValue(parser, field);
+      }
+    } else if (parser.isExpectedStartObjectToken() && field.getJavaType() == JavaType.MESSAGE) {
+      checkNumbers(parser, field.getMessageType());
+    } else if (isNumber(field) && parser.getTextLength() > MAX_NUMBER_CHARS) {
+      throw new InvalidProtocolBufferException("the value of " + field.getName() + " is too long");
+    } else {
+      parser.skipChildren();
+    }
+  }
+
+  private static boolean isNumber(FieldDescriptor field) {
+    return switch (field.getJavaType()) {
+      case INT, LONG, FLOAT, DOUBLE, ENUM -> true;
+      case BOOLEAN, STRING, BYTE_STRING, MESSAGE -> false;
+    };
   }
 
   /** Writes a message into a new buffer, which is outside of the heap as responses of gRPC are. */

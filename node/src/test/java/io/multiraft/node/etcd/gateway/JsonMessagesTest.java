@@ -1,0 +1,75 @@
+package io.multiraft.node.etcd.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.DynamicMessage;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.grpc.StatusException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JsonMessagesTest {
+  private static List<DynamicMessage> parse(String json, Descriptor type) throws StatusException {
+    return JsonMessages.parse(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), type);
+  }
+
+  /** The time to parse a number grows with the square of its length. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "MemberRemoveRequest | {'ID':'#'}",
+        "PutRequest | {'lease':'#'}",
+        "PutRequest | {'lease':#}",
+        "PutRequest | {'lease':['#']}",
+        "PutRequest | {'lease':[['#']]}",
+        "PutRequest | {'unknown':{'a':[{}]},'lease':'#'}",
+        "PutRequest | {} {'lease':'#'}",
+        "RangeRequest | {'min_mod_revision':'#'}",
+        "RangeRequest | {'minModRevision':'#'}",
+        "RangeRequest | {'sort_order':'#'}",
+        "WatchRequest | {'create_request':{'filters':['NOPUT','#']}}",
+        "TxnRequest | {'success':[{},{'requestTxn':{'compare':[{'version':'#'}]}}]}",
+      })
+  void refusesLongNumbers(String message, String json) {
+    Descriptor type = PutRequest.getDescriptor().getFile().findMessageTypeByName(message);
+    assertThatThrownBy(() -> parse(json.replace("#", "1." + "0".repeat(200)), type))
+        .hasMessageStartingWith("INVALID_ARGUMENT: invalid JSON: the value of ")
+        .hasMessageEndingWith(" is too long");
+  }
+
+  /** protobuf checks the range before it expands the exponent. */
+  @ParameterizedTest
+  @ValueSource(strings = {"'1e2000000000'", "1e2000000000", "'1e-2000000000'"})
+  void refusesLargeExponents(String number) {
+    Descriptor type =
+        PutRequest.getDescriptor().getFile().findMessageTypeByName("MemberRemoveRequest");
+    assertThatThrownBy(() -> parse("{'ID':" + number + "}", type))
+        .hasMessageStartingWith("INVALID_ARGUMENT")
+        .hasMessageContaining("uint64 value");
+  }
+
+  @Test
+  void acceptsNumbersAndBase64ThatLooksLikeOne() throws Exception {
+    String digits = "1".repeat(400);
+    String json =
+        "{'key':'#','unknown':{'limit':'#'},'limit':1e3,'revision':'-9223372036854775808',"
+            + "'sort_order':'DESCEND','max_mod_revision':null}";
+    ByteString parsed =
+        parse(json.replace("#", digits), RangeRequest.getDescriptor()).get(0).toByteString();
+    RangeRequest request = RangeRequest.parseFrom(parsed);
+    assertThat(request.getKey().size()).isEqualTo(300);
+    assertThat(request.getLimit()).isEqualTo(1_000);
+    assertThat(request.getRevision()).isEqualTo(Long.MIN_VALUE);
+    assertThat(request.getSortOrder()).isEqualTo(RangeRequest.SortOrder.DESCEND);
+  }
+}
