@@ -1,5 +1,8 @@
 package io.multiraft.node.etcd;
 
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.ElectionGrpc;
+import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -23,6 +26,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * idle calls.
  */
 final class GroupCallGuard implements ServerInterceptor {
+  /** Ends a running request: a refusal would tell the client that nothing was done. */
+  private static final Status UNKNOWN_OUTCOME =
+      Status.UNAVAILABLE.withDescription(
+          "etcdserver: the client lost access during the request; a write may have been applied");
+
   private final Set<Call<?, ?>> activeCalls = ConcurrentHashMap.newKeySet();
   private volatile PeerTls tls;
 
@@ -83,6 +91,17 @@ final class GroupCallGuard implements ServerInterceptor {
     return certificate.isEmpty() || tls == null || tls.opens(certificate.get(), groupUid);
   }
 
+  /** Whether a call is neither a stream nor a wait for a lock or an election. */
+  private static boolean isShort(MethodDescriptor<?, ?> method) {
+    return method.getType() == MethodDescriptor.MethodType.UNARY
+        && !isSame(method, LockGrpc.getLockMethod())
+        && !isSame(method, ElectionGrpc.getCampaignMethod());
+  }
+
+  private static boolean isSame(MethodDescriptor<?, ?> one, MethodDescriptor<?, ?> other) {
+    return one.getFullMethodName().equals(other.getFullMethodName());
+  }
+
   /** Synchronized, since the service and the periodic check may use it at the same time. */
   private final class Call<Q, R> extends SimpleForwardingServerCall<Q, R> {
     private final GroupEndpoint group;
@@ -92,6 +111,9 @@ final class GroupCallGuard implements ServerInterceptor {
     private final String groupUid;
     private boolean closed;
     private volatile boolean revoked;
+
+    /** Whether the service has the whole request, and so may have executed it. */
+    private volatile boolean started;
 
     Call(
         ServerCall<Q, R> client,
@@ -123,7 +145,7 @@ final class GroupCallGuard implements ServerInterceptor {
                 : Status.FAILED_PRECONDITION.withDescription(
                     "group " + group.qualifiedName() + " now belongs to another RaftGroup"));
       }
-      if (userOnly && !group.store().auth().isEnabled()) {
+      if (userOnly && !group.store().auth().isEnabled() && !isDisablingAuth()) {
         return Optional.of(
             Status.PERMISSION_DENIED.withDescription(
                 "the client certificate has no role, and authentication is not enabled in group "
@@ -138,10 +160,21 @@ final class GroupCallGuard implements ServerInterceptor {
                       + ": use the current one in the group's client Secret"));
     }
 
+    /** Such a call ends its own client's access. Its response has no data. */
+    private boolean isDisablingAuth() {
+      return started && isSame(getMethodDescriptor(), AuthGrpc.getAuthDisableMethod());
+    }
+
+    /** Returns false if the call was revoked first. */
+    private synchronized boolean tryStart() {
+      started = !revoked;
+      return started;
+    }
+
     private synchronized void revoke(Status status) {
       if (!closed) {
         revoked = true;
-        close(status, new Metadata());
+        close(started && isShort(getMethodDescriptor()) ? UNKNOWN_OUTCOME : status, new Metadata());
       }
     }
 
@@ -188,7 +221,7 @@ final class GroupCallGuard implements ServerInterceptor {
 
       @Override
       public void onHalfClose() {
-        if (!revoked) {
+        if (tryStart()) {
           super.onHalfClose();
         }
       }
