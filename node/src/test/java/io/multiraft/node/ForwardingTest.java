@@ -185,6 +185,20 @@ class ForwardingTest {
     lock.unlock(UnlockRequest.newBuilder().setKey(held).build());
   }
 
+  @Test
+  void forwardsCallsToGroupAtLocalhost() {
+    assumeTrue(security == Security.PLAIN, "the nodes' certificates lack this name");
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress(cluster.address(1))
+            .usePlaintext()
+            .overrideAuthority("team-a.localhost:2379")
+            .build();
+    channels.add(channel);
+    KVGrpc.KVBlockingStub kv =
+        KVGrpc.newBlockingStub(channel).withDeadlineAfter(60, TimeUnit.SECONDS);
+    assertThat(kv.put(put("k", "v")).getHeader().getMemberId()).isBetween(2L, 4L);
+  }
+
   private static <T> StreamObserver<T> into(BlockingQueue<Object> answers) {
     return new StreamObserver<>() {
       @Override

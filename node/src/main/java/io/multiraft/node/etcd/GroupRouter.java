@@ -21,6 +21,7 @@ import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.port.tls.Identity;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Authenticates calls and finds their group. The first match counts: the group that the connection
@@ -44,7 +45,8 @@ public final class GroupRouter implements ServerInterceptor {
       Set.of(HealthGrpc.SERVICE_NAME, ServerReflectionGrpc.SERVICE_NAME);
 
   /** {@code *.localhost} resolves to the loopback address (RFC 6761). */
-  private static final String LOCALHOST = "localhost";
+  private static final Pattern GROUP_AT_LOCALHOST =
+      Pattern.compile("[^.]+\\.localhost\\.?(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
 
   private final GroupResolver resolver;
   private final EtcdServerConfig config;
@@ -231,8 +233,8 @@ public final class GroupRouter implements ServerInterceptor {
     if (metadata.isPresent()) {
       return lookUp(metadata.get()).orElseThrow(() -> notFound(metadata.get()));
     }
-    Optional<GroupName> named = authority.flatMap(text -> GroupName.ofAuthority(text));
-    Optional<GroupEndpoint> found = named.flatMap(this::findByHost);
+    Optional<GroupName> named = authority.flatMap(this::nameOfHost);
+    Optional<GroupEndpoint> found = named.flatMap(this::find);
     if (found.isPresent()) {
       return found.get();
     }
@@ -249,14 +251,14 @@ public final class GroupRouter implements ServerInterceptor {
     throw notFound(named.get().toString());
   }
 
-  /** Also finds {@code <group>.localhost}, in the cluster's namespace. */
-  private Optional<GroupEndpoint> findByHost(GroupName host) {
-    return find(host)
-        .or(
-            () ->
-                host.namespace().equals(Optional.of(LOCALHOST))
-                    ? resolver.byName(clusterNamespace, host.name())
-                    : Optional.empty());
+  /** Returns the group that a host name means: {@code <group>.localhost} is {@code <group>}. */
+  private Optional<GroupName> nameOfHost(String authority) {
+    return GroupName.ofAuthority(authority)
+        .map(
+            name ->
+                GROUP_AT_LOCALHOST.matcher(authority).matches() && find(name).isEmpty()
+                    ? new GroupName(name.name(), Optional.empty())
+                    : name);
   }
 
   private GroupEndpoint selectBound(

@@ -165,6 +165,30 @@ class GroupRouterTest {
     assertThatThrownBy(() -> choose(name)).as("its member has failed").hasMessage(STOPPED);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "team-c.localhost:2379, team-c.default",
+    "Team-C.LOCALHOST., team-c.default",
+    "team-c.other.localhost:2379, team-c.other",
+    "team-a.localhost.svc:2379, team-a.localhost",
+  })
+  void searchesOtherNodesForGroupOfHost(String authority, String group) {
+    assertThatThrownBy(() -> chooseByHost(authority))
+        .isInstanceOfSatisfying(
+            GroupNotHereException.class, e -> assertThat(e.group()).isEqualTo(group));
+  }
+
+  @Test
+  void returnsUnavailableForMovedGroupAtLocalhost() throws Exception {
+    chooseByHost("team-a.localhost:2379");
+    groups.remove(0);
+    assertThatThrownBy(() -> chooseByHost("team-a.localhost:2379")).hasMessage(STOPPED);
+  }
+
+  private void chooseByHost(String authority) throws StatusException {
+    chooser.selectGroup(Optional.empty(), Optional.empty(), Optional.of(authority));
+  }
+
   /** Failed members are not in the table of groups after a restart. */
   @Test
   void returnsUnavailableForGroupFailedAtStart() {
