@@ -15,6 +15,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.RaftException;
+import io.multiraft.node.kv.Changes;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvException;
@@ -140,13 +141,31 @@ final class KeyQueue {
 
   /** Returns the owner's key, according to this member's state. */
   Optional<KeyValue> oldest() throws KvException {
+    return readOldest().getKvsList().stream().findFirst();
+  }
+
+  /** Like {@link #oldest}, with the revision of the read in the header. */
+  RangeResponse readOldest() throws KvException {
     RangeRequest oldest =
         all()
             .setSortTarget(RangeRequest.SortTarget.CREATE)
             .setSortOrder(RangeRequest.SortOrder.ASCEND)
             .setLimit(1)
             .build();
-    return range(group.restoredStore(), oldest).getKvsList().stream().findFirst();
+    return range(group.restoredStore(), oldest);
+  }
+
+  /** Returns the changes of the queue's keys; see {@link KeyValueStateMachine#changes}. */
+  Changes changes(long fromRevision, long maxBytes) throws KvException {
+    KeyValueStateMachine store = group.restoredStore();
+    Changes read =
+        caller.read(
+            store,
+            checks -> checks.check(all().build()),
+            () -> store.changes(fromRevision, maxBytes));
+    return new Changes(
+        read.changes().stream().filter(change -> change.getKey().startsWith(prefix)).toList(),
+        read.upToRevision());
   }
 
   private RangeResponse range(KeyValueStateMachine store, RangeRequest request) throws KvException {

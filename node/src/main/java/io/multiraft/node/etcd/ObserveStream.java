@@ -2,19 +2,35 @@ package io.multiraft.node.etcd;
 
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaderResponse;
+import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.multiraft.node.etcd.transport.GrpcStatus;
+import io.multiraft.node.kv.Changes;
+import io.multiraft.node.kv.KvError;
 import io.multiraft.node.kv.KvException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** A client's Observe stream. Sends the owner's latest value whenever it changes. */
+/**
+ * A client's Observe stream. As in etcd, it sends each value of the owner's key until that is
+ * deleted, and then looks up the current owner. Values are read from the store's history, so
+ * nothing is buffered for a slow client.
+ */
 final class ObserveStream {
+  private static final int MAX_READ_BYTES = 64 << 10;
+  private static final long LOOK_UP_OWNER = 0;
+
   private final KeyQueue queue;
   private final ServerCallStreamObserver<LeaderResponse> client;
   private final LeaderWatchdog leaders;
   private final StoreCondition condition;
-  private long sentRevision;
+
+  /** The value that was sent last; empty while the election has no owner. */
+  private Optional<KeyValue> owner = Optional.empty();
+
+  /** The first revision whose changes were not read, or {@link #LOOK_UP_OWNER}. */
+  private long nextRevision = LOOK_UP_OWNER;
+
   private boolean ended;
 
   ObserveStream(
@@ -49,12 +65,51 @@ final class ObserveStream {
 
   /** Sends what is new; returns whether the client has cancelled the call. */
   private boolean advance() throws KvException {
-    Optional<KeyValue> owner = queue.oldest();
-    if (owner.isPresent() && owner.get().getModRevision() != sentRevision && client.isReady()) {
-      sentRevision = owner.get().getModRevision();
-      send(owner.get());
+    if (client.isReady()) {
+      nextRevision = nextRevision == LOOK_UP_OWNER ? lookUpOwner() : followOwner();
+      if (nextRevision <= queue.group().store().revision()) {
+        condition.advanced(); // there is more to read
+      }
     }
     return client.isCancelled();
+  }
+
+  /** Sends the current owner unless the client has it; returns the next revision. */
+  private long lookUpOwner() throws KvException {
+    RangeResponse read = queue.readOldest();
+    Optional<KeyValue> current = read.getKvsList().stream().findFirst();
+    if (!current.equals(owner)) {
+      owner = current;
+      current.ifPresent(this::send);
+    }
+    return read.getHeader().getRevision() + 1;
+  }
+
+  /** Sends the owner's next values, or those of the first candidate; returns the next revision. */
+  private long followOwner() throws KvException {
+    Changes read;
+    try {
+      read = queue.changes(nextRevision, MAX_READ_BYTES);
+    } catch (KvException e) {
+      if (e.error() == KvError.COMPACTED) {
+        return LOOK_UP_OWNER;
+      }
+      throw e;
+    }
+    for (KeyValue change : read.changes()) {
+      if (owner.isPresent() && !owner.get().getKey().equals(change.getKey())) {
+        continue;
+      }
+      if (Changes.isDeletion(change)) {
+        return LOOK_UP_OWNER;
+      }
+      if (!client.isReady()) {
+        return change.getModRevision();
+      }
+      owner = Optional.of(change);
+      send(change);
+    }
+    return read.upToRevision() + 1;
   }
 
   private synchronized void send(KeyValue value) {
