@@ -127,18 +127,20 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     CallOptions options = CallOptions.DEFAULT.withDeadline(deadline);
     Context caller = Context.ROOT.attach(); // onCancel cancels it with the client's call
     try {
-      node =
+      ClientCall<Q, R> call =
           channels
               .channelFor(address, client.getMethodDescriptor())
               .newCall(client.getMethodDescriptor(), options);
       Metadata sent = new Metadata();
       sent.merge(headers);
-      node.start(new NodeListener(address, node), sent);
-      replayMessages.forEach(node::sendMessage);
+      node = call;
+      // from here on, onClose may run on this thread and clear or replace the field
+      call.start(new NodeListener(address, call), sent);
+      replayMessages.forEach(call::sendMessage);
       if (halfClosed) {
-        node.halfClose();
+        call.halfClose();
       }
-      node.request(1);
+      call.request(1);
     } finally {
       Context.ROOT.detach(caller);
     }

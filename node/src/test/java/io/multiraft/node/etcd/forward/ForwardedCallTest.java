@@ -11,6 +11,7 @@ import io.etcd.jetcd.api.PutResponse;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -51,6 +52,7 @@ class ForwardedCallTest {
   /** A client's call on this node. */
   private static final class ClientPut extends ServerCall<PutRequest, PutResponse> {
     private final Attributes attributes;
+    private final CompletableFuture<Status> closed = new CompletableFuture<>();
 
     ClientPut(ClientChannels links) {
       attributes =
@@ -77,7 +79,7 @@ class ForwardedCallTest {
 
     @Override
     public void close(Status status, Metadata trailers) {
-      // nobody reads it
+      closed.complete(status);
     }
 
     @Override
@@ -107,9 +109,13 @@ class ForwardedCallTest {
 
   /** Executes a put on a node that has the group. */
   private ForwardedCall<PutRequest, PutResponse> put(GroupLocator locator, ClientChannels links) {
+    return put(locator, new ClientPut(links));
+  }
+
+  private ForwardedCall<PutRequest, PutResponse> put(GroupLocator locator, ClientPut client) {
     ForwardedCall<PutRequest, PutResponse> call =
         new ForwardedCall<>(
-            new ClientPut(links),
+            client,
             CallForwarder.headers(CallForwarder.ANY_GROUP, GROUP),
             null,
             GROUP,
@@ -153,6 +159,21 @@ class ForwardedCallTest {
       CompletableFuture<GroupLocator.Location> place = find(locator);
       put(locator, links);
       await().atMost(60, TimeUnit.SECONDS).until(() -> locator.locate(GROUP) != place);
+    }
+  }
+
+  /** Such a channel closes the call before {@code start} returns. */
+  @Test
+  void retriesWhenChannelIsShutDown() throws Exception {
+    InMemoryGroup group = new InMemoryGroup(7, "team-a");
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      InetSocketAddress address = ((GroupLocator.Location.Node) find(locator).join()).address();
+      ((ManagedChannel) links.channelFor(address, KVGrpc.getPutMethod())).shutdown();
+      ClientPut client = new ClientPut(links);
+      put(locator, client);
+      assertThat(client.closed.get(1, TimeUnit.MINUTES).getCode()).isEqualTo(Status.Code.OK);
     }
   }
 
