@@ -8,6 +8,11 @@ public final class GroupLists {
 
   private GroupLists() {}
 
+  /** Names one group unambiguously: retained and former groups may share a name with others. */
+  public static String withId(String name, Integer groupId) {
+    return name + " with id " + groupId;
+  }
+
   /** A few of many groups. */
   public static String abbreviate(List<String> groups) {
     int shown = Math.min(groups.size(), SHOWN);

@@ -14,6 +14,9 @@ public interface GroupsOnNodes {
   /** Groups whose first members are to be on this node and which are not made yet. */
   List<String> bootstrappingOn(ClusterKey cluster, int nodeId);
 
-  /** Groups whose resource says that they have a member on this node. */
+  /**
+   * Groups whose resource says that they have a member on this node, as {@link GroupLists#withId}
+   * names them.
+   */
   List<String> withMemberOn(ClusterKey cluster, int nodeId);
 }

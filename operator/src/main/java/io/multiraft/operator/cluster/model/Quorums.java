@@ -56,12 +56,12 @@ public final class Quorums {
         .isEmpty();
   }
 
-  /** Groups whose members elsewhere say that there is one on this node, too, for people. */
+  /** Groups whose members elsewhere say that there is one on this node, too, with their ids. */
   public Set<String> namingMemberOn(int nodeId) {
     return shown(group -> group.members().stream().anyMatch(one -> one.nodeId() == nodeId));
   }
 
-  /** Groups that are led, and of which a majority serves without this node, for people. */
+  /** Groups that are led, and of which a majority serves without this node, with their ids. */
   public Set<String> servedWithout(int nodeId) {
     return shown(
         group ->
@@ -76,7 +76,7 @@ public final class Quorums {
         .filter(NodeSnapshot::isPresent)
         .flatMap(node -> node.groups().values().stream())
         .filter(which)
-        .map(Quorums::name)
+        .map(group -> GroupLists.withId(name(group), group.groupId()))
         .collect(Collectors.toSet());
   }
 

@@ -61,11 +61,12 @@ public final class RetainedGroups {
     return listed.size() >= MAX_SHOWN;
   }
 
-  /** What may be on a node that is away, for people. */
+  /** What may be on a node that is away, as {@link Quorums#servedWithout} names it. */
   public static Set<String> names(RaftClusterStatus status) {
     Set<String> names = new TreeSet<>();
     for (RetainedGroup group : status.retainedGroups()) {
-      names.add(Quorums.retained(group.namespace() + "/" + group.name()));
+      String name = Quorums.retained(group.namespace() + "/" + group.name());
+      names.add(GroupLists.withId(name, group.groupId()));
     }
     if (isFull(status.retainedGroups())) {
       names.add("retained groups that status.retainedGroups does not list");

@@ -185,7 +185,7 @@ public final class ScaleDownStep {
         views.stream()
             .flatMap(view -> view.groups().stream())
             .filter(group -> group.members().stream().anyMatch(one -> one.nodeId() == nodeId))
-            .map(ScaleDownStep::name);
+            .map(group -> GroupLists.withId(name(group), group.groupId()));
     return new ArrayList<>(
         Stream.concat(shown, tenants.withMemberOn(key, nodeId).stream())
             .collect(Collectors.toCollection(TreeSet::new)));

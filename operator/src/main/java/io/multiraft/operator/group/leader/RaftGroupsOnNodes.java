@@ -3,6 +3,7 @@ package io.multiraft.operator.group.leader;
 import static io.multiraft.operator.status.ConditionType.STALLED;
 
 import io.multiraft.crds.RaftGroup;
+import io.multiraft.operator.cluster.model.GroupLists;
 import io.multiraft.operator.cluster.model.GroupsOnNodes;
 import io.multiraft.operator.group.id.GroupIdCheck;
 import io.multiraft.operator.group.model.GroupIndex;
@@ -43,11 +44,15 @@ public final class RaftGroupsOnNodes implements GroupsOnNodes {
   @Override
   public List<String> withMemberOn(ClusterKey cluster, int nodeId) {
     String pod = Names.podName(cluster.name(), nodeId);
-    return named(
-        cluster,
-        group ->
-            GroupPlan.isBootstrapped(group)
-                && group.getStatus().members().stream().anyMatch(one -> one.node().equals(pod)));
+    return index.groupsOf(cluster).stream()
+        .filter(GroupPlan::isBootstrapped)
+        .filter(
+            group -> group.getStatus().members().stream().anyMatch(one -> one.node().equals(pod)))
+        .map(
+            group ->
+                GroupLists.withId(GroupPlan.name(group).toString(), group.getStatus().groupId()))
+        .sorted()
+        .toList();
   }
 
   /** Whether any group is about to get its first members, and nothing is in its way. */

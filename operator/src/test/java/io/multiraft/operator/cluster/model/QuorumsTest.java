@@ -93,10 +93,11 @@ class QuorumsTest {
     Quorums without = nodes.behind(1, 2).contact(4, Contact.LOST).quorums();
     assertThat(without.isAway("demo-3")).isTrue();
     assertThat(without.isAway("demo-2")).isFalse();
-    assertThat(without.namingMemberOn(4)).containsExactlyInAnyOrder("ns/g2", "ns/g4");
+    assertThat(without.namingMemberOn(4))
+        .containsExactlyInAnyOrder("ns/g2 with id 2", "ns/g4 with id 4");
     assertThat(without.servedWithout(4))
         .as("g4 has no leader yet")
-        .containsExactlyInAnyOrder("ns/g1", "ns/g2");
+        .containsExactlyInAnyOrder("ns/g1 with id 1", "ns/g2 with id 2");
     assertThat(without.servedWithout(3)).as("g1 has one that lags").isEmpty();
   }
 }

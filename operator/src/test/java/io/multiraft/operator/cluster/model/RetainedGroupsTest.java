@@ -72,6 +72,6 @@ class RetainedGroupsTest {
 
   @Test
   void aListWithRoomNamesAll() {
-    assertThat(names(7)).containsExactly("ns/g7 (retained)");
+    assertThat(names(7)).containsExactly("ns/g7 (retained) with id 7");
   }
 }

@@ -6,12 +6,15 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimList;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.RaftCluster;
+import io.multiraft.crds.RaftClusterStatus;
+import io.multiraft.operator.admin.GroupDocument;
 import io.multiraft.operator.cluster.model.GroupsOnNodes;
 import io.multiraft.operator.cluster.model.Nodes;
 import io.multiraft.operator.cluster.model.Quorums;
 import io.multiraft.operator.fake.FakeApiServer;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeView.Contact;
+import io.multiraft.operator.observe.Views;
 import io.multiraft.operator.status.EventRecorder;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +58,7 @@ class LostVolumeStepTest {
 
     @Override
     public List<String> withMemberOn(ClusterKey cluster, int nodeId) {
-      return nodeId == 1 ? List.of("ns/g1") : List.of();
+      return nodeId == 1 ? List.of("ns/g1 with id 1") : List.of();
     }
   }
 
@@ -101,6 +104,74 @@ class LostVolumeStepTest {
       assertThat(outcome.healthy().orElseThrow().message())
           .containsSubsequence(
               "demo-0 cannot run", "ns/g1", "demo-1 cannot run", "restarts with an empty");
+    }
+  }
+
+  @Test
+  void keepsTheOnlyCopyOfARetainedGroupWhenAnotherOfItsNameIsServed() throws Exception {
+    RaftCluster cluster = Serialization.clone(CLUSTER);
+    cluster.setStatus(
+        Serialization.unmarshal(
+            """
+            retainedGroups:
+            - {groupId: 7, uid: u7, namespace: ns, name: twice}
+            - {groupId: 8, uid: u8, namespace: ns, name: twice}
+            """,
+            RaftClusterStatus.class));
+    assertThat(whyDemo1IsKept(cluster, leader(8, "retained:u8", "{serverId: 1, nodeId: 1}")))
+        .contains("ns/twice (retained) with id 7")
+        .doesNotContain("id 8");
+  }
+
+  /** The former group of a name is not marked as retained at once. */
+  @Test
+  void keepsAVolumeThatAGroupNeedsWhenAFormerOneOfItsNameIsServed() throws Exception {
+    assertThat(
+            whyDemo1IsKept(
+                CLUSTER,
+                leader(7, "u7", "{serverId: 1, nodeId: 1}"),
+                leader(8, "u8", "{serverId: 1, nodeId: 1}, {serverId: 2, nodeId: 2}")))
+        .contains("ns/twice with id 8")
+        .doesNotContain("id 7");
+  }
+
+  private static GroupDocument leader(int groupId, String uid, String members) {
+    return Serialization.unmarshal(
+        """
+        ---
+        {groupId: %d, uid: '%s', namespace: ns, name: twice, state: RUNNING, role: LEADER,
+         serverId: 1, leaderServerId: 1, leaderNodeId: 1, caughtUp: true, members: [%s]}
+        """
+            .formatted(groupId, uid, members),
+        GroupDocument.class);
+  }
+
+  /** Asserts that nothing is deleted although demo-1 is lost, and returns the message. */
+  private static String whyDemo1IsKept(RaftCluster cluster, GroupDocument... onDemo0)
+      throws Exception {
+    AtomicLong now = new AtomicLong();
+    Quorums quorums =
+        new Quorums(
+            List.of(Views.synced(1, List.of(onDemo0)).snapshot(), Views.lost(2).snapshot()));
+    try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(CLAIMS))) {
+      LostVolumeStep step =
+          new LostVolumeStep(
+              api.client(), new OneAlone(), new EventRecorder(api.client()), now::get);
+      LostVolumeStep.Outcome outcome = null;
+      for (int look = 0; look < 2; look++) {
+        outcome =
+            step.replaceLost(
+                DEMO,
+                cluster,
+                List.of("demo-0", "demo-1"),
+                List.of(ending("demo-1")),
+                CLAIMS.getItems(),
+                quorums,
+                Set.of());
+        now.addAndGet(Duration.ofHours(1).toNanos());
+      }
+      assertThat(api.asked()).noneMatch(one -> one.startsWith("DELETE"));
+      return outcome.healthy().orElseThrow().message();
     }
   }
 }

@@ -97,7 +97,7 @@ class RaftGroupsOnNodesTest {
     RaftGroupsOnNodes tenants = tenants(made, group(2, "wish", "{}"));
     assertThat(tenants.needingMoreThan(DEMO, 5)).containsExactly("default/made");
     assertThat(tenants.needingMoreThan(DEMO, 7)).isEmpty();
-    assertThat(tenants.withMemberOn(DEMO, NODE)).containsExactly("default/made");
+    assertThat(tenants.withMemberOn(DEMO, NODE)).containsExactly("default/made with id 7");
     assertThat(tenants.areBootstrapping(DEMO)).isFalse();
   }
 }
