@@ -38,7 +38,12 @@ public final class Views {
 
   /** Of a node that does not answer. */
   public static NodeView lost(int nodeId) {
-    NodeView view = synced(nodeId, List.of());
+    return lost(nodeId, List.of());
+  }
+
+  /** Of a node that showed these groups before it stopped answering. */
+  public static NodeView lost(int nodeId, List<GroupDocument> groups) {
+    NodeView view = synced(nodeId, groups);
     view.setContact(NodeView.Contact.LOST);
     return view;
   }

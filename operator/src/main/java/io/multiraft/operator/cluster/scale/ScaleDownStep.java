@@ -183,12 +183,27 @@ public final class ScaleDownStep {
   private List<String> named(ClusterKey key, int nodeId, List<NodeView> views) {
     Stream<String> shown =
         views.stream()
-            .flatMap(view -> view.groups().stream())
+            .flatMap(
+                view ->
+                    view.groups().stream()
+                        .filter(group -> view.isPresent() || !isSuperseded(group, views)))
             .filter(group -> group.members().stream().anyMatch(one -> one.nodeId() == nodeId))
             .map(group -> GroupLists.withId(name(group), group.groupId()));
     return new ArrayList<>(
         Stream.concat(shown, tenants.withMemberOn(key, nodeId).stream())
             .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  /**
+   * Whether the group's leader shows newer members than this last document of an unreachable node.
+   * Any replica is not enough: it may be one that the group left behind.
+   */
+  private static boolean isSuperseded(GroupDocument last, List<NodeView> views) {
+    return views.stream()
+        .filter(NodeView::isSynced)
+        .flatMap(view -> view.group(last.groupId()).stream())
+        .filter(shown -> shown.isLeader() && shown.resourceUid().equals(last.resourceUid()))
+        .anyMatch(leader -> leader.configurationIndex() > last.configurationIndex());
   }
 
   private static String name(GroupDocument group) {
