@@ -95,6 +95,25 @@ public final class Quorums {
     return groupsOn(pod, group -> needs(group, byPod.get(pod).nodeId()));
   }
 
+  /** Groups that serve, but have a majority only with a node that is unreachable, for people. */
+  public List<String> needingUnreachableNodes() {
+    return byPod.keySet().stream()
+        .flatMap(pod -> groupsOn(pod, this::needsUnreachableNode).stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private boolean needsUnreachableNode(GroupDocument group) {
+    Count count = count(group, 0);
+    return group.isServing()
+        && count.voters() > 1
+        && !count.isServedElsewhere()
+        && group.members().stream()
+            .map(member -> byNodeId.get(member.nodeId()))
+            .anyMatch(node -> node == null || !node.isPresent());
+  }
+
   /** Groups whose member on this node has not caught up although the group has a quorum. */
   public List<String> laggingOn(String pod) {
     return groupsOn(

@@ -129,7 +129,11 @@ final class RolloutPlanner {
     if (!missing.isEmpty()) {
       return new Step.Await("waiting for " + String.join(", ", missing) + " to be ready");
     }
-    return allowed(now, pod.name()).orElseGet(() -> new Step.Begin(pod.name(), pod.uid()));
+    return beginIfAllowed(now, pod);
+  }
+
+  private static Step beginIfAllowed(Situation now, PodFact pod) {
+    return allowed(now, pod).orElseGet(() -> new Step.Begin(pod.name(), pod.uid()));
   }
 
   /** What does not work goes first, then what leads least, then the highest ordinal. */
@@ -140,16 +144,21 @@ final class RolloutPlanner {
   }
 
   /** Why the pod must not go now. */
-  private static Optional<Step> allowed(Situation now, String pod) {
+  private static Optional<Step> allowed(Situation now, PodFact pod) {
     if (!now.quorums().isComplete()) {
       return Optional.of(new Step.Await("waiting for all nodes to respond"));
     }
-    List<String> atRisk = now.quorums().lostWithout(pod);
+    // A ready pod that the operator cannot reach may still vote.
+    List<String> atRisk =
+        pod.ready() && !now.quorums().isPresent(pod.name())
+            ? now.quorums().needingUnreachableNodes()
+            : now.quorums().lostWithout(pod.name());
     return atRisk.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new Step.Await(
-                "%s is needed for the quorum of %s".formatted(pod, GroupLists.abbreviate(atRisk)),
+                "%s is needed for the quorum of %s"
+                    .formatted(pod.name(), GroupLists.abbreviate(atRisk)),
                 true));
   }
 
@@ -172,7 +181,7 @@ final class RolloutPlanner {
     if (!pod.outdated()) {
       return new Step.Release(pod.name());
     }
-    Optional<Step> forbidden = allowed(now, pod.name());
+    Optional<Step> forbidden = allowed(now, pod);
     if (forbidden.isPresent()) {
       return forbidden.get();
     }
@@ -193,11 +202,20 @@ final class RolloutPlanner {
           : new Step.Await("waiting for " + pod.name() + " to be ready");
     }
     if (!now.quorums().isSynced(pod.name())) {
-      return new Step.Await("waiting for " + pod.name() + " to respond");
+      // Only the other nodes can show which groups need this one.
+      boolean othersRespond =
+          now.expected().stream()
+              .allMatch(one -> one.equals(pod.name()) || now.quorums().isSynced(one));
+      return pod.outdated() && othersRespond
+          ? beginIfAllowed(now, pod)
+          : new Step.Await("waiting for " + pod.name() + " to respond");
     }
     List<String> behind = now.quorums().laggingOn(pod.name());
-    return behind.isEmpty()
-        ? new Step.Finish(pod.name())
+    if (behind.isEmpty()) {
+      return new Step.Finish(pod.name());
+    }
+    return pod.outdated()
+        ? beginIfAllowed(now, pod)
         : new Step.Await(
             "waiting for %s to catch up in %s"
                 .formatted(pod.name(), GroupLists.abbreviate(behind)));

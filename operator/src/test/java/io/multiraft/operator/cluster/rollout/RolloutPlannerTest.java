@@ -175,6 +175,51 @@ class RolloutPlannerTest {
         .isEqualTo(new Step.Begin("demo-2", "demo-2-mid"));
   }
 
+  /** The successor of demo-2 is ready, and the change that made it was taken back. */
+  private Step planAfterRevert(String disruptedUid) {
+    return plan(
+        new Disruption("demo-2", disruptedUid, "RollingOut", START.toString()),
+        true,
+        current("demo-0"),
+        current("demo-1"),
+        new PodFact("demo-2", "demo-2-mid", true, true, false));
+  }
+
+  @Test
+  void replacesAnOutdatedSuccessorThatIsCutOffFromItsPeers() {
+    nodes.behind(1, 3);
+    assertThat(planAfterRevert("demo-2-old")).isEqualTo(new Step.Begin("demo-2", "demo-2-mid"));
+    assertThat(planAfterRevert("demo-2-mid")).isEqualTo(new Step.Delete("demo-2", "demo-2-mid"));
+  }
+
+  @Test
+  void replacesAnOutdatedSuccessorThatIsCutOffFromTheOperator() {
+    nodes.led(1, 3).contact(3, Contact.LOST);
+    assertThat(planAfterRevert("demo-2-old")).isEqualTo(new Step.Begin("demo-2", "demo-2-mid"));
+    assertThat(planAfterRevert("demo-2-mid")).isEqualTo(new Step.Delete("demo-2", "demo-2-mid"));
+  }
+
+  @Test
+  void keepsAnOutdatedSuccessorThatAQuorumNeeds() {
+    Step needed = new Step.Await("demo-2 is needed for the quorum of ns/g1", true);
+    nodes.behind(1, 2).behind(2, 3);
+    assertThat(planAfterRevert("demo-2-old")).isEqualTo(needed);
+    nodes.contact(3, Contact.LOST); // its peers may still reach it
+    assertThat(planAfterRevert("demo-2-old")).isEqualTo(needed);
+    assertThat(planAfterRevert("demo-2-mid")).isEqualTo(needed);
+  }
+
+  @Test
+  void keepsAnUnreachableSuccessorWhileOtherNodesAreUnreachableToo() {
+    nodes.contact(1, Contact.LOST).contact(2, Contact.LOST).contact(3, Contact.LOST);
+    assertThat(planAfterRevert("demo-2-old")).isInstanceOf(Step.Await.class);
+  }
+
+  @Test
+  void finishesWithAnOutdatedSuccessorThatServes() {
+    assertThat(planAfterRevert("demo-2-old")).isEqualTo(new Step.Finish("demo-2"));
+  }
+
   @Test
   void endsTheDisruptionOfARemovedPod() {
     assertThat(
