@@ -43,6 +43,7 @@ public final class GroupEventLoop {
   private final Consumer<Throwable> onFatal;
   private final TimerQueue timers;
   private final ElectionLimiter electionLimiter;
+  private final TimeShare catchUpTime;
 
   /** Of the groups that have pending actions, in the order in which they got them. */
   private final MpscQueue<Inbox> queued = new MpscQueue<>();
@@ -93,6 +94,7 @@ public final class GroupEventLoop {
     this.timers =
         new TimerQueue(loop, clock, Math.max(1, heartbeatNanos / TIMER_STEPS_PER_HEARTBEAT));
     this.electionLimiter = new ElectionLimiter(this, ELECTION_HEARTBEATS * heartbeatNanos);
+    this.catchUpTime = new TimeShare(lastTurnNanos);
     scheduleWithFixedDelay(heartbeatNanos, this::sweep);
   }
 
@@ -112,6 +114,11 @@ public final class GroupEventLoop {
   /** Limits concurrent elections. */
   public ElectionLimiter electionLimiter() {
     return electionLimiter;
+  }
+
+  /** Limits the time in which groups read old entries for followers that lag. */
+  public TimeShare catchUpTime() {
+    return catchUpTime;
   }
 
   /** The node's clock. Any thread. */

@@ -10,6 +10,7 @@ import io.multiraft.node.group.nuraft.NuRaftForwarding;
 import io.multiraft.node.group.quiesce.NodeHealth;
 import io.multiraft.node.group.quiesce.NodeLiveness;
 import io.multiraft.node.group.quiesce.StaleDiskGuard;
+import io.multiraft.node.group.replica.CatchUpWindows;
 import io.multiraft.node.group.replica.Peers;
 import io.multiraft.node.group.replica.ReplicaContext;
 import io.multiraft.node.group.replica.ReplicaEvents;
@@ -154,6 +155,7 @@ public final class GroupHost implements AutoCloseable {
             loops);
     peering.dispatcher().registerNode(nodes);
     register.addListener(nodes::observeBoot);
+    CatchUpWindows catchUp = new CatchUpWindows(raftConfig.limits().maxInFlightBytes(), clock);
     WorkerPools pools = new WorkerPools(workers.apply(), workers.longTasks(), clock);
     ReplicaContext context =
         new ReplicaContext(
@@ -161,7 +163,7 @@ public final class GroupHost implements AutoCloseable {
             stateMachines,
             limits(config, raftConfig),
             log,
-            new Peers(peers, forwarding, nodes, health),
+            new Peers(peers, forwarding, nodes, health, catchUp),
             pools,
             SnapshotResources.of(config.snapshots(), disk.snapshots(), snapshotPeers, pools),
             new ChangeFeed(),

@@ -2,12 +2,12 @@ package io.multiraft.node.group.replica;
 
 import io.multiraft.node.group.loop.ReplicaExecutor;
 import io.multiraft.node.group.nuraft.NuRaftLink;
-import io.multiraft.node.group.quiesce.NodeHealth;
-import io.multiraft.node.port.shared.PeerConnections;
+import io.multiraft.node.port.shared.PeerResponse;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
+import io.multiraft.node.raft.core.CatchUpLimit;
 import io.multiraft.node.raft.core.Outgoing;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.RaftMessage;
@@ -36,11 +36,10 @@ final class MessageSender {
 
   private final int serverId;
   private final RaftCore core;
-  private final PeerConnections peers;
+  private final Peers nodes;
   private final NuRaftLink link;
   private final UnansweredRequests incoming;
   private final ReplicaExecutor executor;
-  private final NodeHealth health;
 
   /**
    * The oldest messages that are held, without an action; null if there are none. Mostly they are
@@ -67,18 +66,16 @@ final class MessageSender {
   MessageSender(
       int serverId,
       RaftCore core,
-      PeerConnections peers,
+      Peers nodes,
       NuRaftLink link,
       UnansweredRequests incoming,
-      ReplicaExecutor executor,
-      NodeHealth health) {
+      ReplicaExecutor executor) {
     this.serverId = serverId;
     this.core = core;
-    this.peers = peers;
+    this.nodes = nodes;
     this.link = link;
     this.incoming = incoming;
     this.executor = executor;
-    this.health = health;
   }
 
   /** Records that the Ready with this sequence has something to persist. */
@@ -124,18 +121,23 @@ final class MessageSender {
   }
 
   private void send(ServerConfig peer, RaftMessage.Request message) {
-    if (message instanceof RaftMessage.AppendRequest && !health.isDiskResponsive()) {
+    if (message instanceof RaftMessage.AppendRequest && !nodes.health().isDiskResponsive()) {
       return; // a node with a hung disk must lose its leaderships
     }
-    if (message instanceof RaftMessage.QuiesceRequest && !health.isHealthy()) {
+    if (message instanceof RaftMessage.QuiesceRequest && !nodes.health().isHealthy()) {
       return; // an unhealthy node sends no heartbeats for quiescent groups
     }
     if (message instanceof RaftMessage.AppendRequest append && link.flags().isEmpty()) {
       SentAppend sent = new SentAppend(executor, core, serverId, peer.serverId(), append);
-      peers.send(peer.endpoint(), NodeRef.fromAux(peer.aux()), link.groupId(), sent, sent);
+      long bytes = CatchUpLimit.bytesOf(append);
+      PeerResponse receiver =
+          bytes == 0 ? sent : nodes.catchUp().count(peer.endpoint(), bytes, sent);
+      nodes
+          .connections()
+          .send(peer.endpoint(), NodeRef.fromAux(peer.aux()), link.groupId(), sent, receiver);
     } else {
       link.send(
-          peers,
+          nodes.connections(),
           peer,
           MessageFrames.toFrame(serverId, peer.serverId(), message),
           new SentMessage<>(executor, core, peer.serverId(), message));

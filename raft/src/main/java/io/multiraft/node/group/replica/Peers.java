@@ -12,9 +12,11 @@ import io.multiraft.node.port.shared.PeerConnections;
  * @param forwarding connections for commands forwarded to NuRaft leaders
  * @param watched liveness of the other nodes, for quiescent groups
  * @param health whether this node may lead
+ * @param catchUp what is on its way to followers that lag
  */
 public record Peers(
     PeerConnections connections,
     NuRaftForwarding forwarding,
     NodeLiveness watched,
-    NodeHealth health) {}
+    NodeHealth health,
+    CatchUpWindows catchUp) {}

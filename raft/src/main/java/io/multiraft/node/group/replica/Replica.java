@@ -105,7 +105,8 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     UnansweredRequests incoming = new UnansweredRequests(serverId, core::appliedIndex);
     executor = new ReplicaExecutor(this, loop);
     status = new ReplicaStatus(spec, serverId, context, this::nodeAnswers);
-    messenger = new MessageSender(serverId, core, peers, link, incoming, executor, nodes.health());
+    messenger = new MessageSender(serverId, core, nodes, link, incoming, executor);
+    core.limitCatchUp(new CatchUpPacer(core, loop, nodes.catchUp()));
     config = new DurableConfig(core, messenger, this::refreshStatus);
     quiescence = new GroupQuiescence(spec.groupId(), serverId, core, nodes.watched());
     ticker = new RaftTicker(this, core, loop, quiescence);

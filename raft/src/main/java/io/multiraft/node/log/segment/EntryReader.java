@@ -45,7 +45,8 @@ public final class EntryReader implements AutoCloseable {
     EntryCodec.EntryHeader entry = entryHeader(header, logOffset);
     ByteBuffer headerBytes = ByteBuffer.allocate(EntryCodec.ENTRY_HEADER_BYTES);
     headerBytes.put(header.slice(header.position(), headerBytes.capacity())).flip();
-    if (entry.payloadLength() > file.size() - position) {
+    // Before memory is taken for it. Asking for the size costs as much as reading a small entry.
+    if (entry.payloadLength() > BUFFER_BYTES && entry.payloadLength() > file.size() - position) {
       throw segment.damaged(logOffset, "the file ends within this entry");
     }
     byte[] payload = new byte[entry.payloadLength()];

@@ -119,6 +119,11 @@ final class Progress {
     return mode == Mode.STREAM;
   }
 
+  /** Whether a request with entries, or a probe, is unanswered. */
+  boolean hasEntriesInFlight() {
+    return inFlightMessages > 0;
+  }
+
   /** Whether one more request with entries may be sent. */
   boolean canSendEntries(RaftConfig config, long now) {
     if (maxBatchBytes < 0 || now - pausedUntilNanos < 0) {

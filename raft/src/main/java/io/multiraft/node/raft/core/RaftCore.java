@@ -64,6 +64,11 @@ public final class RaftCore {
     readyTracker = new ReadyTracker(state, hardState);
   }
 
+  /** Sets what limits this leader together with those of other groups; by default nothing does. */
+  public void limitCatchUp(CatchUpLimit limit) {
+    state.setCatchUpLimit(limit);
+  }
+
   /**
    * Handles a message. The response to a request is in one of the next Readys, possibly much later.
    *

@@ -41,6 +41,7 @@ final class RaftState {
   private boolean appended;
   private boolean commitsAwaited;
   private SnapshotMeta installed;
+  private CatchUpLimit catchUpLimit = serverId -> Long.MAX_VALUE;
 
   RaftState(
       RaftConfig config,
@@ -92,6 +93,14 @@ final class RaftState {
     commitTo(Math.max(commitIndex, membership.impliedCommitIndex()));
     durability = new PersistedReadys(log.lastIndex(), hardState);
     outbox = new Outbox(random.nextLong() >>> 2);
+  }
+
+  CatchUpLimit catchUpLimit() {
+    return catchUpLimit;
+  }
+
+  void setCatchUpLimit(CatchUpLimit limit) {
+    catchUpLimit = limit;
   }
 
   RaftConfig config() {

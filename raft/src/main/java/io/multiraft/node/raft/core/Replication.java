@@ -280,19 +280,26 @@ final class Replication {
       state.outbox().wantSnapshot(peer.serverId());
     }
     AppendRequest sent = null;
+    long catchUpBytes = 0;
     // Send a probe even without entries: an idle group has none for a new member.
     while ((peer.nextIndex() <= lastIndex || peer.isMatchUnknown())
         && peer.canSendEntries(config, state.nowNanos())) {
       long prevIndex = peer.nextIndex() - 1;
+      boolean withEntries = prevIndex < lastIndex && takesEntries(peer, catchUpBytes);
+      if (!withEntries && !peer.isMatchUnknown()) {
+        break;
+      }
       boolean same =
-          sent == null
+          withEntries
+              && sent == null
               && others != null
               && others.prevLogIndex() == prevIndex
               && !peer.limitsBatchBytes();
-      sent =
-          same
-              ? others
-              : request(prevIndex, prevIndex == lastIndex ? List.of() : entries(peer, lastIndex));
+      sent = same ? others : request(prevIndex, withEntries ? entries(peer, lastIndex) : List.of());
+      if (withEntries && prevIndex < state.commitIndex()) {
+        state.catchUpLimit().entriesRead();
+        catchUpBytes += CatchUpLimit.bytesOf(sent);
+      }
       List<LogEntry> entries = sent.entries();
       long bytes = 0;
       for (int i = 0; i < entries.size(); i++) {
@@ -309,6 +316,24 @@ final class Replication {
           state.nowNanos());
     }
     return sent == null ? others : sent;
+  }
+
+  /**
+   * Whether to read and send the follower's next entries now. A silent one would get the same with
+   * each probe; it answers a heartbeat first. Half of the room to catch up is for followers that
+   * have nothing on its way, so that one long backlog does not hold up all others.
+   *
+   * @param sentBytes room that requests of this round will take
+   */
+  private boolean takesEntries(Progress peer, long sentBytes) {
+    if (!peer.isStreaming() && !isLive(peer.serverId())) {
+      return false;
+    }
+    if (peer.nextIndex() > state.commitIndex()) {
+      return true;
+    }
+    long reservedBytes = peer.hasEntriesInFlight() ? config.limits().maxInFlightBytes() / 2 : 0;
+    return state.catchUpLimit().roomBytes(peer.serverId()) - sentBytes > reservedBytes;
   }
 
   /** Whether this follower lacks entries or, if requested, the commit index. */

@@ -36,7 +36,7 @@ class DurableConfigTest {
           new ListLog(() -> entries),
           new Random(1),
           0);
-  private final MessageSender messenger = new MessageSender(1, core, null, null, null, null, null);
+  private final MessageSender messenger = new MessageSender(1, core, null, null, null, null);
   private final List<ClusterConfig> told = new ArrayList<>();
   private final DurableConfig config =
       new DurableConfig(core, messenger, () -> told.add(core.config()));

@@ -17,8 +17,7 @@ class MessageSenderTest {
   private final List<Long> answered = new ArrayList<>();
   private final UnansweredRequests incoming = new UnansweredRequests(1, () -> 42);
   // Responses need neither the core nor a connection.
-  private final MessageSender messenger =
-      new MessageSender(1, null, null, null, incoming, null, null);
+  private final MessageSender messenger = new MessageSender(1, null, null, null, incoming, null);
 
   /** A vote request arrives; the core's answer to it, recognized by its term. */
   private List<Outgoing> answerOfTerm(long term) {

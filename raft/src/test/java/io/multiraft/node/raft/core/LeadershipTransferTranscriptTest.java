@@ -146,7 +146,6 @@ class LeadershipTransferTranscriptTest {
         1 proposed 1: NotLeader[leaderServerId=-1]
         1 -> 2 heartbeat behind 1/1, term 1, commit 2
         1 -> 3 heartbeat behind 2/1, term 1, commit 2
-        1 -> 2 append 2/1 behind 1/1, term 1, commit 2
         1 proposed 1: Appended[firstIndex=3, term=1]
         1 -> 3 append 3/1 behind 2/1, term 1, commit 2
         """);

@@ -394,7 +394,10 @@ class QuiescenceTranscriptTest {
         1 wakes
         1 -> 2 heartbeat behind 2/1, term 1, commit 2
         1 -> 3 heartbeat behind 1/1, term 1, commit 2
+        1 -> 3 append 2/1 behind 1/1, term 1, commit 2
         3 -> 1 have 1, term 1
+        3 commits 2
+        3 -> 1 have 2, term 1
         """);
   }
 

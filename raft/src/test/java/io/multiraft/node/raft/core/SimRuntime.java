@@ -65,6 +65,8 @@ final class SimRuntime implements SimNetwork.Ends {
             log,
             new SplittableRandom(world.random().nextLong()),
             now(member));
+    SplittableRandom otherGroups = new SplittableRandom(member.id());
+    core.limitCatchUp(serverId -> otherGroups.nextInt(4) == 0 ? 0 : Long.MAX_VALUE);
     member.started(core, log);
     nodes.started(member);
     world.say(
