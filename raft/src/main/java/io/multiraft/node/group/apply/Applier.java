@@ -349,6 +349,7 @@ public final class Applier {
     }
     applyingSinceNanos = 0;
     quick.took(batches.lastNanos());
+    batches.adjustSize(commands.size());
     batchApplied(slice, commands, results);
     if (applied.index() < commitIndex) {
       loop.accept(this::next); // after other groups

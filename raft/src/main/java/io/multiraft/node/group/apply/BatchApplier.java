@@ -39,7 +39,7 @@ final class BatchApplier {
     return log.entries(first, last, MAX_BYTES, size.entries());
   }
 
-  /** Adapts the size of the next batches to how long a worker took for the last one. */
+  /** Adapts the size of the next batches to how long the last one took. */
   void adjustSize(int commands) {
     size.adjust(commands, lastNanos);
   }

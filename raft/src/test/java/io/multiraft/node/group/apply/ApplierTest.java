@@ -152,6 +152,20 @@ class ApplierTest {
   }
 
   @Test
+  void quickBatchesGrowAgainAfterSlowBatchOfWorker() {
+    nanosBetweenLooks = TimeUnit.SECONDS.toNanos(1);
+    log.add("a");
+    applier.committed(1);
+    settle();
+    nanosBetweenLooks = 1;
+    quick = true;
+    log.addAll(List.of("b", "c", "d", "e", "f", "g", "h"));
+    applier.committed(8);
+    settle();
+    assertThat(machines.get(0).batchSizes).containsExactly(1, 1, 2, 4);
+  }
+
+  @Test
   void restoresStateMachineAfterExceptionInQuickBatch() {
     quick = true;
     log.addAll(List.of("a", "b"));
@@ -523,10 +537,12 @@ class ApplierTest {
   /** Responds to each letter with all letters so far. */
   private final class Machine implements StateMachine {
     private final StringBuilder text = new StringBuilder();
+    private final List<Integer> batchSizes = new ArrayList<>();
     private boolean closed;
 
     @Override
     public List<byte[]> apply(List<CommittedEntry> batch) {
+      batchSizes.add(batch.size());
       List<byte[]> answers = new ArrayList<>();
       for (CommittedEntry entry : batch) {
         text.append(new String(entry.payload(), UTF_8));
