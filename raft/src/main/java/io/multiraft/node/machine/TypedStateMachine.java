@@ -34,6 +34,10 @@ public final class TypedStateMachine<M> implements StateMachine, DescribedState 
   private final Program<M> program;
   private final ReadWriteLock lock = new ReentrantReadWriteLock();
   private Replica<M> replica;
+
+  /** Whether a command threw, so that the state may be half changed. Guarded by the lock. */
+  private boolean damaged;
+
   private volatile int level;
   private volatile Map<String, Object> description = Map.of();
   private volatile Supplier<Optional<RaftServer>> member = Optional::empty;
@@ -45,6 +49,7 @@ public final class TypedStateMachine<M> implements StateMachine, DescribedState 
 
   private void replace(Replica<M> other) {
     replica = other;
+    damaged = false;
     describe();
   }
 
@@ -82,6 +87,9 @@ public final class TypedStateMachine<M> implements StateMachine, DescribedState 
         }
       }
       describe();
+    } catch (RuntimeException | Error e) {
+      damaged = true;
+      throw e;
     } finally {
       lock.writeLock().unlock();
     }
@@ -113,6 +121,10 @@ public final class TypedStateMachine<M> implements StateMachine, DescribedState 
   public byte[] query(byte[] question) {
     lock.readLock().lock();
     try {
+      if (damaged) {
+        throw new RaftException(
+            RaftException.Reason.STOPPED, "a command failed; the state machine must be restored");
+      }
       return replica.query(question);
     } finally {
       lock.readLock().unlock();

@@ -10,7 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.Command;
+import io.multiraft.Query;
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.RaftException;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.StateMachineBuilder;
 import io.multiraft.node.client.typed.Request;
@@ -29,10 +31,19 @@ import org.junit.jupiter.api.Test;
 class TypedStateMachineTest {
   private static final Command<String, Long> ADD = Command.of(1, STRING, LONG);
   private static final Command<Integer, byte[]> FILL = Command.of(2, INT, BYTES);
+  private static final Command<String, Long> ADD_AND_THROW = Command.of(3, STRING, LONG);
+  private static final Query<String, Long> COUNT = Query.of(1, STRING, LONG);
 
   private final StateMachineBuilder<Map<String, Long>> builder =
       StateMachineBuilder.<Map<String, Long>>of(TreeMap::new)
           .on(ADD, (counts, name) -> counts.merge(name, 1L, Long::sum))
+          .on(COUNT, (counts, name) -> counts.getOrDefault(name, 0L))
+          .on(
+              ADD_AND_THROW,
+              (counts, name) -> {
+                counts.merge(name, 1L, Long::sum);
+                throw new IllegalStateException("asked to throw");
+              })
           .on(FILL, (counts, size) -> new byte[size]);
 
   private final StateMachine machine =
@@ -112,6 +123,22 @@ class TypedStateMachineTest {
           .isInstanceOf(IOException.class);
       assertThat(save(machine)).isEqualTo(before);
     }
+  }
+
+  @Test
+  void refusesQueriesAfterHandlerThrewUntilRestored() throws IOException {
+    byte[] name = {0, 0, 0, 1, 'x'};
+    byte[] query = call(COUNT.number(), name);
+    byte[] answer = machine.query(query);
+    byte[] snapshot = save(machine);
+    assertThatThrownBy(() -> apply(call(ADD_AND_THROW.number(), name)))
+        .hasMessageContaining("asked to throw");
+    assertThatThrownBy(() -> machine.query(query))
+        .isInstanceOfSatisfying(
+            RaftException.class,
+            e -> assertThat(e.reason()).isEqualTo(RaftException.Reason.STOPPED));
+    machine.restore(new ByteArrayInputStream(snapshot));
+    assertThat(machine.query(query)).isEqualTo(answer);
   }
 
   /** Results of 1 MiB that a client never acknowledges. */
