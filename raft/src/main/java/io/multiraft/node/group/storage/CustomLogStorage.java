@@ -154,6 +154,11 @@ public final class CustomLogStorage implements MemberLog {
     return false;
   }
 
+  /** How long the current write has been running; 0 if there is none. Any thread. */
+  public long writeInProgressNanos() {
+    return writer.writeInProgressNanos();
+  }
+
   @Override
   public long firstIndex() {
     return firstIndex;

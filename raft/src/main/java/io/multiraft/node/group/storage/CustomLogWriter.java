@@ -26,6 +26,8 @@ final class CustomLogWriter {
   private boolean failed;
   private boolean closed;
   private volatile Consumer<Throwable> listener = failure -> {};
+  private volatile long writeStartNanos;
+  private volatile boolean writing;
 
   CustomLogWriter(LogStorage storage, String name) {
     this.storage = storage;
@@ -59,6 +61,11 @@ final class CustomLogWriter {
     thread.execute(this::write);
   }
 
+  /** How long the current write has been running; 0 if there is none. */
+  long writeInProgressNanos() {
+    return writing ? Math.max(0, System.nanoTime() - writeStartNanos) : 0;
+  }
+
   /** Merges two consecutive batches. */
   static LogStorage.Batch merge(LogStorage.Batch first, LogStorage.Batch second) {
     long kept = second.appendFromIndex() - first.appendFromIndex();
@@ -87,6 +94,8 @@ final class CustomLogWriter {
         return;
       }
     }
+    writeStartNanos = System.nanoTime();
+    writing = true;
     try {
       storage.write(batch);
     } catch (Exception | Error e) {
@@ -95,6 +104,8 @@ final class CustomLogWriter {
       }
       listener.accept(e);
       return;
+    } finally {
+      writing = false;
     }
     durable.forEach(Runnable::run);
   }
