@@ -14,6 +14,7 @@ import io.multiraft.node.RaftServer;
 import io.multiraft.node.SnapshotConfig;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
+import io.multiraft.node.raft.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +45,7 @@ class LogStorageTest {
   private final RaftLauncher[] launchers = new RaftLauncher[NODES + 1];
   private final Map<Integer, MemoryStorage> memories = new HashMap<>();
   private long balance;
+  private boolean shortTimeouts;
 
   @BeforeEach
   void reserve() throws IOException {
@@ -51,6 +54,7 @@ class LogStorageTest {
 
   @AfterEach
   void stop() {
+    memories.values().forEach(memory -> memory.resumed.complete(null));
     for (RaftLauncher launcher : launchers) {
       if (launcher != null) {
         launcher.close();
@@ -62,6 +66,7 @@ class LogStorageTest {
   private static final class MemoryStorage implements LogStorage {
     private Contents contents;
     private volatile boolean broken;
+    private volatile CompletableFuture<Void> resumed = CompletableFuture.completedFuture(null);
     private int batches;
 
     @Override
@@ -71,6 +76,7 @@ class LogStorageTest {
 
     @Override
     public synchronized void write(Batch batch) throws IOException {
+      resumed.join();
       if (broken) {
         throw new IOException("the storage is broken");
       }
@@ -106,12 +112,16 @@ class LogStorageTest {
 
   private void open(int id) throws IOException {
     SnapshotConfig defaults = SnapshotConfig.DEFAULT;
+    NodeConfig.Builder node =
+        NodeConfig.builder(
+            directory.resolve("node-" + id), id, Nodes.address(endpoints.get(id - 1)));
+    if (shortTimeouts) {
+      node.electionTimeoutMillis(300, 50);
+    }
     launchers[id] =
         RaftLauncher.initSharedPort(
             LauncherConfig.of(
-                NodeConfig.builder(
-                        directory.resolve("node-" + id), id, Nodes.address(endpoints.get(id - 1)))
-                    .plaintextPeers()
+                node.plaintextPeers()
                     .snapshots(
                         new SnapshotConfig(
                             50,
@@ -149,7 +159,7 @@ class LogStorageTest {
 
   /** Deposits 1 and returns the balance. */
   private long deposit(int id) throws Exception {
-    RaftServer server = launchers[id].getServer(GROUP).orElseThrow();
+    RaftServer server = server(id);
     balance =
         Deposits.make(
             balance,
@@ -229,6 +239,38 @@ class LogStorageTest {
     await("the member has failed", () -> status(2).failure().isPresent());
     assertThat(status(2).failure().orElseThrow()).contains("the storage is broken");
     assertThat(deposit(1)).isEqualTo(3);
+  }
+
+  @Test
+  void leaderWithHungStorageIsReplaced() throws Exception {
+    shortTimeouts = true;
+    startAll();
+    deposit(1);
+    await("member 2 leads", () -> leadsOrTakesOver(2));
+    memories.get(2).resumed = new CompletableFuture<>();
+    server(2).append("bob 1".getBytes(UTF_8));
+    await("another member leads", () -> leads(1) || leads(3));
+    assertThat(deposit(1)).isEqualTo(2);
+    memories.get(2).resumed.complete(null);
+    stop(3);
+    assertThat(deposit(2)).isEqualTo(3);
+  }
+
+  private RaftServer server(int id) {
+    return launchers[id].getServer(GROUP).orElseThrow();
+  }
+
+  private boolean leads(int id) {
+    return status(id).role() == Role.LEADER;
+  }
+
+  private boolean leadsOrTakesOver(int id) {
+    for (int other = 1; other <= NODES; other++) {
+      if (other != id && leads(other)) {
+        server(other).transferLeadership(OptionalInt.of(id)).exceptionally(refused -> 0).join();
+      }
+    }
+    return leads(id);
   }
 
   @Test

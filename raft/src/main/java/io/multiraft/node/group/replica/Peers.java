@@ -3,6 +3,7 @@ package io.multiraft.node.group.replica;
 import io.multiraft.node.group.nuraft.NuRaftForwarding;
 import io.multiraft.node.group.quiesce.NodeHealth;
 import io.multiraft.node.group.quiesce.NodeLiveness;
+import io.multiraft.node.log.MemberLog;
 import io.multiraft.node.port.shared.PeerConnections;
 
 /**
@@ -19,4 +20,11 @@ public record Peers(
     NuRaftForwarding forwarding,
     NodeLiveness watched,
     NodeHealth health,
-    CatchUpWindows catchUp) {}
+    CatchUpWindows catchUp) {
+
+  /** The same with the health of the member that has this log; mostly this very object. */
+  Peers forMember(MemberLog log) {
+    NodeHealth own = health.forMember(log);
+    return own.equals(health) ? this : new Peers(connections, forwarding, watched, own, catchUp);
+  }
+}

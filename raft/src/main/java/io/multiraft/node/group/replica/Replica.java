@@ -98,7 +98,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     this.log = log;
     this.core = core;
     ReplicaLimits limits = context.limits();
-    Peers nodes = context.nodes();
+    Peers nodes = context.nodes().forMember(log);
     PeerConnections peers = nodes.connections();
     NuRaftFlags nuRaftFlags = new NuRaftFlags(core, Replica::wallMicros);
     NuRaftLink link = new NuRaftLink(spec.groupId(), nuRaftFlags);
