@@ -94,6 +94,16 @@ final class LogState {
     return bytes;
   }
 
+  /** The highest index of a group's entries in the segments before this base; 0 if none. */
+  long maxIndexBefore(int groupId, long baseOffset) {
+    long maxIndex = 0;
+    for (SegmentContents segment : segments.headMap(baseOffset).values()) {
+      SegmentContents.Entries entries = segment.entries().get(groupId);
+      maxIndex = Math.max(maxIndex, entries == null ? 0 : entries.maxIndex());
+    }
+    return maxIndex;
+  }
+
   long lastGroupIndexOffset() {
     return lastGroupIndexOffset;
   }

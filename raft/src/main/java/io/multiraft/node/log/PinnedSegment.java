@@ -5,7 +5,7 @@ package io.multiraft.node.log;
  * entries.
  *
  * @param groupId the group
- * @param lastIndex the group's last entry in that segment
+ * @param lastIndex the group's last entry in the oldest quarter of the log, or in that segment
  * @param tailBytes size of all entries of the group in the log
  * @param remedy how the group releases the segment
  */

@@ -27,6 +27,9 @@ final class SegmentPurger {
   private static final int MAX_GROUPS_PER_SYNC = 512;
   private static final int MAX_LOGGED_GROUPS = 5;
 
+  /** Groups compact a quarter of the log at once, since each compaction costs two large records. */
+  private static final int RELEASED_PART_OF_LOG = 4;
+
   /** To write a tail of this size again costs less than a snapshot. */
   private static final long SMALL_TAIL_BYTES = 256 << 10;
 
@@ -43,10 +46,12 @@ final class SegmentPurger {
 
   private volatile Consumer<PinnedSegment> onPinnedSegment = pinned -> {};
 
-  /** The last segment for which groups were reported, and how often it was reported again. */
-  private long reportedSequence;
+  /**
+   * When the newest segment started: the oldest one, and how many groups were asked to release it.
+   */
+  private long askedSequence;
 
-  private int timesReported;
+  private int askedGroups;
 
   /** When space was last found low and groups were asked; empty if never. */
   private OptionalLong lowSpaceReportNanos = OptionalLong.empty();
@@ -86,7 +91,13 @@ final class SegmentPurger {
   void segmentStarted(Segment next) {
     inOrder.add(next);
     pinnedAtReleases = -1;
-    reportPinningGroups();
+    List<Integer> pinning = pinningGroups();
+    // While they become fewer, the others only wait their turn for a snapshot.
+    boolean overdue =
+        askedSequence == oldest().header().sequence() && pinning.size() == askedGroups;
+    askedSequence = oldest().header().sequence();
+    askedGroups = pinning.size();
+    askToRelease(pinning, overdue);
   }
 
   /** Writes are refused, so that no new segment will start. Rewriting would take more space. */
@@ -95,7 +106,7 @@ final class SegmentPurger {
     if (lowSpaceReportNanos.isEmpty()
         || nowNanos - lowSpaceReportNanos.getAsLong() >= LOW_SPACE_REPORT_NANOS) {
       lowSpaceReportNanos = OptionalLong.of(nowNanos);
-      reportPinningGroups();
+      askToRelease(pinningGroups(), false);
     }
   }
 
@@ -157,7 +168,7 @@ final class SegmentPurger {
     deleting = true;
     long firstKept = oldest().header().sequence();
     background.execute(() -> deleteBefore(firstKept));
-    reportPinningGroups(); // else a log that is beyond its bound would never shrink
+    askToRelease(pinningGroups(), false); // else a log that is beyond its bound would never shrink
   }
 
   private void deleteBefore(long sequence) {
@@ -205,42 +216,41 @@ final class SegmentPurger {
     return newestBase - oldest().header().baseOffset() >= maxLogBytes;
   }
 
-  private void reportPinningGroups() {
+  /** Returns the groups that need the oldest segment; none while the log is within its bound. */
+  private List<Integer> pinningGroups() {
     if (!isAtBound()) {
-      return;
+      return List.of();
     }
-    timesReported = reportedSequence == oldest().header().sequence() ? timesReported + 1 : 0;
-    reportedSequence = oldest().header().sequence();
-    List<Integer> groupIds = new ArrayList<>();
-    state
-        .segmentContents(oldest().header().baseOffset())
-        .entries()
-        .forEach(
-            (groupId, entries) -> {
-              if (isNeeded(groupId, entries)) {
-                groupIds.add(groupId);
-                report(groupId, entries.maxIndex());
-              }
-            });
-    if (!groupIds.isEmpty()) {
-      LOG.info(
-          "The log has reached its bound; groups asked to release its oldest segment: {}, such as {}",
-          groupIds.size(),
-          groupIds.subList(0, Math.min(groupIds.size(), MAX_LOGGED_GROUPS)));
-    }
+    return state.segmentContents(oldest().header().baseOffset()).entries().entrySet().stream()
+        .filter(group -> isNeeded(group.getKey(), group.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
-  private void report(int groupId, long lastIndex) {
-    long tailBytes = state.entryBytes(groupId);
-    // Rewriting frees nothing, so all small tails together must fit into the log with room to
-    // spare.
-    boolean small =
-        tailBytes <= Math.min(SMALL_TAIL_BYTES, maxLogBytes / 2 / state.groups().size());
-    if ((small || timesReported > 0) && tailBytes <= creditBytes) {
-      creditBytes -= tailBytes;
-      onPinnedSegment.accept(new PinnedSegment(groupId, lastIndex, tailBytes, Remedy.REWRITE));
-    } else {
-      onPinnedSegment.accept(new PinnedSegment(groupId, lastIndex, tailBytes, Remedy.SNAPSHOT));
+  /**
+   * @param overdue whether these groups were asked before, and seem unable to take a snapshot
+   */
+  private void askToRelease(List<Integer> groupIds, boolean overdue) {
+    if (groupIds.isEmpty()) {
+      return;
+    }
+    LOG.info(
+        "The log has reached its bound; groups asked to release its oldest segment: {}, such as {}",
+        groupIds.size(),
+        groupIds.subList(0, Math.min(groupIds.size(), MAX_LOGGED_GROUPS)));
+    long releasedEnd =
+        inOrder.get(Math.max(1, inOrder.size() / RELEASED_PART_OF_LOG)).header().baseOffset();
+    // Rewriting frees nothing, so all small tails together must leave room in the log.
+    long smallBytes = Math.min(SMALL_TAIL_BYTES, maxLogBytes / 2 / state.groups().size());
+    for (int groupId : groupIds) {
+      long tailBytes = state.entryBytes(groupId);
+      Remedy remedy = Remedy.SNAPSHOT;
+      if ((tailBytes <= smallBytes || overdue) && tailBytes <= creditBytes) {
+        creditBytes -= tailBytes;
+        remedy = Remedy.REWRITE;
+      }
+      long lastIndex = state.maxIndexBefore(groupId, releasedEnd);
+      onPinnedSegment.accept(new PinnedSegment(groupId, lastIndex, tailBytes, remedy));
     }
   }
 }

@@ -10,9 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,44 @@ class LogBoundTest {
         assertThat(log.metrics().segments()).isLessThanOrEqualTo(SEGMENTS + 3);
       }
       assertThat(applied).containsOnly(Remedy.SNAPSHOT);
+    }
+  }
+
+  /** Snapshots are taken a few at a time. Rewriting meanwhile would only add to the work. */
+  @Test
+  void groupsThatWaitTheirTurnAreNotTakenForHung() throws Exception {
+    try (NodeLog log = open(10)) {
+      Set<Integer> served = new HashSet<>();
+      for (int round = 0; served.size() < groups.size(); round++) {
+        assertThat(round).isLessThan(100);
+        groups.values().forEach(group -> write(log, group)); // less than a segment
+
+        assertThat(asked).extracting(PinnedSegment::remedy).doesNotContain(Remedy.REWRITE);
+        Optional<PinnedSegment> next =
+            asked.stream().filter(pinned -> !served.contains(pinned.groupId())).findFirst();
+        asked.clear();
+        next.ifPresent(pinned -> served.add(pinned.groupId()));
+        next.ifPresent(asked::add);
+        obey(log);
+      }
+    }
+  }
+
+  /** Each compaction costs two records with the group's configuration. */
+  @Test
+  void groupsAreNotAskedForEachSegment() throws Exception {
+    try (NodeLog log = open(4)) {
+      while (applied.isEmpty()) {
+        writeToEachAndObey(log);
+      }
+      applied.clear();
+
+      long untilBytes = log.metrics().bytes() + 20 * SEGMENT_BYTES;
+      while (log.metrics().bytes() < untilBytes) {
+        writeToEachAndObey(log);
+      }
+
+      assertThat(applied).as("every second segment").hasSizeBetween(4 * 9, 4 * 11);
     }
   }
 
