@@ -8,7 +8,8 @@ package io.multiraft.node;
  * @param distanceBytes or after this many bytes of commands
  * @param tailEntries entries before a snapshot that stay in the log for slow followers
  * @param tailBytes approximate limit of their size
- * @param maxTakenAtOnce snapshots that a node takes at a time; other groups wait
+ * @param maxTakenAtOnce snapshots that a node takes at a time; other groups wait. Those that its
+ *     log asks for count by their expected size if that is below 32 MiB, down to a 64th
  * @param maxSentAtOnce snapshots that a node sends at a time; others are retried later
  * @param maxReceivedAtOnce snapshots that a node receives at a time; other senders retry later
  * @param distanceGrows whether a group with a large state takes its next snapshot later: when its

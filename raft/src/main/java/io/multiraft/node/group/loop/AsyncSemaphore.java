@@ -1,26 +1,39 @@
 package io.multiraft.node.group.loop;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 
 /**
- * Limits how many tasks of a kind run at a time on a node, without blocking threads. Waiting tasks
- * run in order; each group waits at most once. Thread-safe.
+ * Limits how many tasks of a kind run at a time on a node, without blocking threads. A task takes a
+ * permit, or a small one some shares of a permit. Waiting tasks run in order; each group waits at
+ * most once. Thread-safe.
  */
 public final class AsyncSemaphore {
-  private final Queue<Runnable> waiting = new ArrayDeque<>();
-  private int free;
+  /** Of one permit. */
+  public static final int SHARES = 64;
 
-  public AsyncSemaphore(int count) {
-    this.free = count;
+  private record Task(int shares, Runnable granted) {}
+
+  private final Queue<Task> waiting = new ArrayDeque<>();
+  private long freeShares;
+
+  public AsyncSemaphore(int permits) {
+    this.freeShares = (long) permits * SHARES;
   }
 
   /** Takes a permit if one is free. */
-  public synchronized boolean tryAcquire() {
-    if (free == 0) {
+  public boolean tryAcquire() {
+    return tryAcquire(SHARES);
+  }
+
+  /** Takes so many shares if they are free and nobody waits. */
+  public synchronized boolean tryAcquire(int shares) {
+    if (freeShares < shares || !waiting.isEmpty()) {
       return false;
     }
-    free--;
+    freeShares -= shares;
     return true;
   }
 
@@ -29,26 +42,36 @@ public final class AsyncSemaphore {
    * one.
    */
   public void acquire(Runnable granted) {
+    acquire(SHARES, granted);
+  }
+
+  /** The same with at most {@link #SHARES} shares. */
+  public void acquire(int shares, Runnable granted) {
     synchronized (this) {
-      if (free == 0) {
-        waiting.add(granted);
+      if (!tryAcquire(shares)) {
+        waiting.add(new Task(shares, granted));
         return;
       }
-      free--;
     }
     granted.run();
   }
 
-  /** Returns a permit, or passes it to the next waiting task. */
+  /** Returns a permit, or passes it to the next waiting tasks. */
   public void release() {
-    Runnable next;
+    release(SHARES);
+  }
+
+  /** The same for so many shares. */
+  public void release(int shares) {
+    List<Runnable> next = new ArrayList<>();
     synchronized (this) {
-      next = waiting.poll();
-      if (next == null) {
-        free++;
-        return;
+      freeShares += shares;
+      while (!waiting.isEmpty() && waiting.element().shares() <= freeShares) {
+        Task task = waiting.remove();
+        freeShares -= task.shares();
+        next.add(task.granted());
       }
     }
-    next.run();
+    next.forEach(Runnable::run);
   }
 }

@@ -40,6 +40,7 @@ public final class DurableSnapshots implements StateSource {
   private Optional<SnapshotMeta> newest;
 
   private Optional<SnapshotMeta> newestFile;
+  private volatile long lastFileBytes;
 
   /**
    * @param newest result of {@link #find}
@@ -94,9 +95,19 @@ public final class DurableSnapshots implements StateSource {
     return newest.map(SnapshotMeta::index).orElse(0L);
   }
 
-  /** Whether the newest snapshot includes this entry, and is not known to be damaged. */
-  boolean hasSnapshotWith(long index) {
-    return snapshotIndex() >= index && !damagedIndices.contains(snapshotIndex());
+  /** Index of the newest snapshot; 0 if there is none, or it is known to be damaged. */
+  long intactSnapshotIndex() {
+    return damagedIndices.contains(snapshotIndex()) ? 0 : snapshotIndex();
+  }
+
+  /** Size of the snapshot that was last written or restored; 0 if there was none. */
+  long lastFileBytes() {
+    return lastFileBytes;
+  }
+
+  /** A snapshot of this size was written. */
+  void written(long fileBytes) {
+    lastFileBytes = fileBytes;
   }
 
   /** Adds a durable snapshot. */
@@ -177,6 +188,7 @@ public final class DurableSnapshots implements StateSource {
   public void restore(AppliedPosition point, StateMachine machine) throws IOException {
     StoredSnapshot stored = new StoredSnapshot(store, groupId, point.index(), point.term());
     try (SnapshotReader in = stored.open()) {
+      lastFileBytes = in.fileBytes();
       machine.restore(in);
       if (in.read() >= 0) {
         throw new IOException("the state machine did not read the whole snapshot");

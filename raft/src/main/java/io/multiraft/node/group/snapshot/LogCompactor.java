@@ -54,9 +54,13 @@ final class LogCompactor {
     log.compact(Math.max(from, firstRequired(newest.index())), newest);
   }
 
-  /** Compacts what is required, as far as the durable state goes already. */
-  void compactRequired(SnapshotMeta newest, long appliedIndex) {
-    long from = firstRequired(appliedIndex); // the newest snapshot may be ahead of it
+  /**
+   * Compacts what is required, as far as the durable state goes already.
+   *
+   * @param lastIndex is durable and applied; the newest snapshot may be ahead of what is applied
+   */
+  void compactRequired(SnapshotMeta newest, long lastIndex) {
+    long from = firstRequired(lastIndex);
     if (from > log.firstIndex()) {
       log.compact(from, newest);
       LOG.debug("Compacted the log of {} to start at {}, to free disk space", group, from);

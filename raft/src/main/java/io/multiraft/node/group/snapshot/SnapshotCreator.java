@@ -6,6 +6,7 @@ import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.apply.AppliedPosition;
 import io.multiraft.node.group.apply.Applier;
 import io.multiraft.node.group.apply.SnapshotCallback;
+import io.multiraft.node.group.loop.AsyncSemaphore;
 import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.loop.WorkerPools;
@@ -33,6 +34,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class SnapshotCreator implements SnapshotCallback {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotCreator.class);
+
+  /** A snapshot that the log asks for takes a share of a permit for each so many bytes. */
+  private static final int SHARE_BYTES = 512 << 10;
 
   /** A caller that waits for a snapshot with at least everything applied when it called. */
   private record Caller(CompletableFuture<Long> done, long atLeastIndex) {
@@ -70,8 +74,8 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   private long awaitingSinceNanos;
 
-  /** It is released early if the state machine is stuck. */
-  private boolean hasPermit;
+  /** Of a permit. They are released early if the state machine is stuck. */
+  private int heldShares;
 
   private boolean replacing;
 
@@ -137,15 +141,18 @@ public final class SnapshotCreator implements SnapshotCallback {
    */
   public void compact(long lastIndex) {
     compactor.require(lastIndex);
-    if (saved.hasSnapshotWith(lastIndex) && !replacing) {
-      compactRequired();
-    } else {
-      begin();
+    long savedIndex = replacing ? 0 : saved.intactSnapshotIndex();
+    compactRequired(savedIndex); // also if another snapshot fails, as on a full disk
+    if (savedIndex < lastIndex) {
+      // Thousands of groups are asked at once, and on a busy event loop a permit is held for long.
+      long expectedBytes = saved.lastFileBytes() + bytesSince;
+      begin((int) Math.min(AsyncSemaphore.SHARES, 1 + expectedBytes / SHARE_BYTES));
     }
   }
 
-  private void compactRequired() {
-    saved.newestMeta().ifPresent(meta -> compactor.compactRequired(meta, applier.appliedIndex()));
+  private void compactRequired(long durableIndex) {
+    long lastIndex = Math.min(durableIndex, applier.appliedIndex());
+    saved.newestMeta().ifPresent(meta -> compactor.compactRequired(meta, lastIndex));
   }
 
   /** Takes a snapshot for a follower, after which the log continues. */
@@ -168,19 +175,23 @@ public final class SnapshotCreator implements SnapshotCallback {
   }
 
   private void begin() {
+    begin(AsyncSemaphore.SHARES);
+  }
+
+  private void begin(int shares) {
     if (!inProgress && !stopped) {
       inProgress = true;
       syncing = applier.isOnDisk() && callers.isEmpty() && waitingFollowers.isEmpty() && !replacing;
       if (syncing) {
         capture();
       } else {
-        context.taking().acquire(() -> loop.accept(this::granted));
+        context.taking().acquire(shares, () -> loop.accept(() -> granted(shares)));
       }
     }
   }
 
-  private void granted() {
-    hasPermit = true;
+  private void granted(int shares) {
+    heldShares = shares;
     if (stopped) {
       release();
     } else {
@@ -200,7 +211,7 @@ public final class SnapshotCreator implements SnapshotCallback {
         applier.snapshot(this);
       }
     } else {
-      compactRequired();
+      compactRequired(saved.index());
       waitingFollowers.clear(); // they ask again
       finish();
     }
@@ -219,9 +230,9 @@ public final class SnapshotCreator implements SnapshotCallback {
   }
 
   private void release() {
-    if (hasPermit) {
-      hasPermit = false;
-      context.taking().release();
+    if (heldShares > 0) {
+      context.taking().release(heldShares);
+      heldShares = 0;
     }
   }
 
@@ -270,15 +281,18 @@ public final class SnapshotCreator implements SnapshotCallback {
     }
     waitingFollowers.forEach(serverId -> laggingFollowers.track(serverId, point.index()));
     waitingFollowers.clear();
-    if (hasPermit) {
-      write(point, snapshot);
+    if (heldShares > 0) {
+      write(point, snapshot, heldShares);
     } else {
-      context.taking().acquire(() -> loop.accept(() -> write(point, snapshot)));
+      context
+          .taking()
+          .acquire(() -> loop.accept(() -> write(point, snapshot, AsyncSemaphore.SHARES)));
     }
   }
 
-  private void write(AppliedPosition point, StateMachine.Snapshot snapshot) {
-    hasPermit = true;
+  /** The thread that writes releases the shares, so that they do not wait for the loop. */
+  private void write(AppliedPosition point, StateMachine.Snapshot snapshot, int shares) {
+    heldShares = 0;
     SnapshotMeta meta = meta(point);
     String owner = group.uid();
     long bytes = bytesSince;
@@ -294,6 +308,8 @@ public final class SnapshotCreator implements SnapshotCallback {
               } catch (Throwable t) {
                 Throwable failure = FatalErrors.rethrowIfFatal(t);
                 loop.accept(() -> writeFailed(meta, bytes, failure));
+              } finally {
+                context.taking().release(shares);
               }
             });
   }
@@ -338,6 +354,7 @@ public final class SnapshotCreator implements SnapshotCallback {
     // a state on disk is synced at a cost that does not depend on its size; a custom log is in
     // memory
     boolean distanceMayGrow = !applier.isOnDisk() && !(group.log() instanceof CustomLogStorage);
+    saved.written(fileBytes);
     lastSnapshotBytes = distanceMayGrow ? fileBytes : 0;
     if (!stopped && isNewer(meta.index())) {
       replacing = false;

@@ -49,6 +49,11 @@ public final class SnapshotReader extends InputStream {
     return header.meta().index();
   }
 
+  /** Length of the file. */
+  public long fileBytes() throws IOException {
+    return file.size();
+  }
+
   SnapshotHeader header() {
     return header;
   }

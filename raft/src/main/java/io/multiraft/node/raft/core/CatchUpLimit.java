@@ -17,7 +17,7 @@ public interface CatchUpLimit {
    */
   long roomBytes(int serverId);
 
-  /** The entries of a request were read, right after {@link #roomBytes} had room for it. */
+  /** The entries of a request were read, right after {@link #roomBytes} was asked. */
   default void entriesRead() {}
 
   /** Returns how much room a request takes until it is answered; 0 if it has only new entries. */

@@ -16,6 +16,9 @@ final class Replication {
   /** How long a removed member is still sent the entry that removes it. */
   private static final int REMOVAL_NOTICE_ELECTION_TIMEOUTS = 5;
 
+  /** A follower that lacks no more gets them at once: a quorum or a transfer may wait for it. */
+  private static final int FEW_ENTRIES = 16;
+
   private final RaftState state;
   private final RaftConfig config;
   private final long term;
@@ -332,8 +335,10 @@ final class Replication {
     if (peer.nextIndex() > state.commitIndex()) {
       return true;
     }
-    long reservedBytes = peer.hasEntriesInFlight() ? config.limits().maxInFlightBytes() / 2 : 0;
-    return state.catchUpLimit().roomBytes(peer.serverId()) - sentBytes > reservedBytes;
+    long roomBytes = state.catchUpLimit().roomBytes(peer.serverId()) - sentBytes;
+    return peer.hasEntriesInFlight()
+        ? roomBytes > config.limits().maxInFlightBytes() / 2
+        : roomBytes > 0 || state.commitIndex() - peer.nextIndex() < FEW_ENTRIES;
   }
 
   /** Whether this follower lacks entries or, if requested, the commit index. */

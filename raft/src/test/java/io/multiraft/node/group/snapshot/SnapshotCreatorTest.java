@@ -37,6 +37,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotCreatorTest {
   private static final AppliedPosition BEGINNING =
@@ -240,6 +242,60 @@ class SnapshotCreatorTest {
 
     assertThat(saved.index()).isEqualTo(1_100);
     assertThat(keptFromIndex).isEqualTo(101);
+  }
+
+  /** On a busy event loop a permit is held for long, and thousands of groups are asked at once. */
+  @ParameterizedTest
+  @CsvSource({"0, 1", "600000, 2", "40000000, 64"})
+  void snapshotForTheLogTakesSharesOfAPermitByItsSize(int stateBytes, int shares) {
+    writing = out -> out.write(new byte[stateBytes]);
+    commit(3);
+    settle();
+    request();
+    settle();
+    commit(1);
+    settle();
+
+    creator.compact(4);
+    assertThat(countFreeShares()).isEqualTo(AsyncSemaphore.SHARES - shares);
+
+    turnLoop();
+    poolTasks.remove().run();
+    turnLoop();
+    poolTasks.remove().run();
+    assertThat(countFreeShares()).as("without another turn").isEqualTo(AsyncSemaphore.SHARES);
+    settle();
+    assertThat(keptFromIndex).isEqualTo(5);
+    assertThat(countFreeShares()).isEqualTo(AsyncSemaphore.SHARES);
+  }
+
+  private int countFreeShares() {
+    int free = 0;
+    while (permits.tryAcquire(1)) {
+      free++;
+    }
+    permits.release(free);
+    return free;
+  }
+
+  /** No snapshot can be written while the disk is full. */
+  @Test
+  void compactsWhatTheLastSnapshotHasThoughTheNextOneFails() {
+    commit(50);
+    settle();
+    request();
+    settle();
+    commit(30);
+    settle();
+    writing =
+        out -> {
+          throw new IOException("no space");
+        };
+
+    creator.compact(70);
+    settle();
+
+    assertThat(keptFromIndex).isEqualTo(51);
   }
 
   @Test

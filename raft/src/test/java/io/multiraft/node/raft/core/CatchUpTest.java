@@ -63,6 +63,22 @@ class CatchUpTest {
     assertThat(s.log(3).lastIndex()).isEqualTo(22);
   }
 
+  @Test
+  void followerThatLacksFewEntriesDoesNotWaitForRoom() {
+    s.elect(1);
+    s.core(1).limitCatchUp(serverId -> 0);
+    s.isolate(3);
+    s.propose(1, 3);
+    s.deliverAll();
+    s.isolate(2);
+    s.rejoin(3);
+
+    s.propose(1, 1);
+    s.heartbeat(1);
+
+    assertThat(s.core(1).commitIndex()).isEqualTo(5);
+  }
+
   /** A request counts as 128 bytes and its payload. */
   @ParameterizedTest
   @CsvSource({"1, 1", "1000, 1", "1200, 2", "2000, 8"})
