@@ -117,19 +117,18 @@ public final class SnapshotSender {
 
   /** Runs an action on the loop unless the transfer has ended. */
   private void onLoop(Transfer transfer, Runnable action) {
-    loop.execute(
-        group,
-        () -> {
-          boolean current = underWay.get(transfer.peer.serverId()) == transfer;
-          if (!current || stopped) {
-            return;
-          }
-          if (transfer.isObsolete()) {
-            transfer.end();
-            return;
-          }
-          action.run();
-        });
+    loop.execute(group, () -> runIfCurrent(transfer, action));
+  }
+
+  private void runIfCurrent(Transfer transfer, Runnable action) {
+    if (underWay.get(transfer.peer.serverId()) != transfer || stopped) {
+      return;
+    }
+    if (transfer.isObsolete()) {
+      transfer.end();
+    } else {
+      action.run();
+    }
   }
 
   /** Transfer of one snapshot to one follower. */
@@ -186,7 +185,7 @@ public final class SnapshotSender {
                   group,
                   meta.index(),
                   peer.serverId());
-              onLoop(this, this::requestOffset);
+              runIfCurrent(this, this::requestOffset);
             }
           });
     }
@@ -228,7 +227,7 @@ public final class SnapshotSender {
             } else if (why != null) {
               failed("cannot read it: " + why);
             } else {
-              onLoop(this, () -> send(piece, from, from + piece.length == fileBytes));
+              runIfCurrent(this, () -> send(piece, from, from + piece.length == fileBytes));
             }
           });
     }

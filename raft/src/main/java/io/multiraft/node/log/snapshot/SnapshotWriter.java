@@ -16,7 +16,7 @@ public final class SnapshotWriter extends OutputStream {
   private final SnapshotStore.PendingFile pendingFile;
   private final int headerCrc;
   private final ByteBuffer chunk =
-      ByteBuffer.allocateDirect(SnapshotChunk.HEADER_BYTES + SnapshotChunk.MAX_DATA_BYTES)
+      ByteBuffer.allocate(SnapshotChunk.HEADER_BYTES + SnapshotChunk.MAX_DATA_BYTES)
           .order(ByteOrder.LITTLE_ENDIAN);
 
   private long position;
