@@ -297,21 +297,20 @@ public final class SnapshotCreator implements SnapshotCallback {
     String owner = group.uid();
     long bytes = bytesSince;
     bytesSince = 0;
-    context
-        .pools()
-        .longTasks()
-        .execute(
-            () -> {
-              try {
-                long fileBytes = write(owner, meta, snapshot);
-                loop.accept(() -> written(meta, bytes, fileBytes));
-              } catch (Throwable t) {
-                Throwable failure = FatalErrors.rethrowIfFatal(t);
-                loop.accept(() -> writeFailed(meta, bytes, failure));
-              } finally {
-                context.taking().release(shares);
-              }
-            });
+    Runnable task =
+        () -> {
+          try {
+            long fileBytes = write(owner, meta, snapshot);
+            loop.accept(() -> written(meta, bytes, fileBytes));
+          } catch (Throwable t) {
+            Throwable failure = FatalErrors.rethrowIfFatal(t);
+            loop.accept(() -> writeFailed(meta, bytes, failure));
+          } finally {
+            context.writing().release();
+            context.taking().release(shares);
+          }
+        };
+    context.writing().acquire(() -> context.pools().longTasks().execute(task));
   }
 
   /** Writes the snapshot; returns its size once it is durable. */

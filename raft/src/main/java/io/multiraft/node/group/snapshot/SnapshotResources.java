@@ -12,7 +12,8 @@ import io.multiraft.node.port.shared.PeerConnections;
  * @param config when snapshots are taken, and limits on transfers
  * @param store the snapshot files
  * @param peers dedicated connections for snapshots
- * @param taking limits concurrent writes
+ * @param taking limits the states that are captured and not written yet
+ * @param writing limits concurrent writes, behind which transfers and restores would queue
  * @param sending limits concurrent transfers to other nodes
  * @param receiving limits concurrent transfers from other nodes
  * @param pools run file operations
@@ -22,6 +23,7 @@ public record SnapshotResources(
     SnapshotStore store,
     PeerConnections peers,
     AsyncSemaphore taking,
+    AsyncSemaphore writing,
     AsyncSemaphore sending,
     AsyncSemaphore receiving,
     WorkerPools pools) {
@@ -31,6 +33,7 @@ public record SnapshotResources(
         config,
         store,
         peers,
+        new AsyncSemaphore(config.maxTakenAtOnce()),
         new AsyncSemaphore(config.maxTakenAtOnce()),
         new AsyncSemaphore(config.maxSentAtOnce()),
         new AsyncSemaphore(config.maxReceivedAtOnce()),

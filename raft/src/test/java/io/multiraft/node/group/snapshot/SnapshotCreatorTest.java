@@ -51,6 +51,7 @@ class SnapshotCreatorTest {
   private final Queue<Runnable> loopTasks = new ArrayDeque<>();
   private final List<LogEntry> entries = new ArrayList<>();
   private final AsyncSemaphore permits = new AsyncSemaphore(1);
+  private final AsyncSemaphore writers = new AsyncSemaphore(1);
   private boolean throwsOnce;
   private long nowNanos;
   private long keptFromIndex;
@@ -89,7 +90,7 @@ class SnapshotCreatorTest {
             applier,
             saved,
             laggingFollowers,
-            new SnapshotResources(CONFIG, store, null, permits, null, null, pools),
+            new SnapshotResources(CONFIG, store, null, permits, writers, null, null, pools),
             loopTasks::add,
             () -> {});
   }
@@ -267,6 +268,23 @@ class SnapshotCreatorTest {
     settle();
     assertThat(keptFromIndex).isEqualTo(5);
     assertThat(countFreeShares()).isEqualTo(AsyncSemaphore.SHARES);
+  }
+
+  /** Transfers and restores use the same threads. */
+  @Test
+  void waitsForOtherWritesOutsideOfThePool() {
+    commit(3);
+    settle();
+    assertThat(writers.tryAcquire()).isTrue();
+
+    creator.compact(3);
+    settle();
+    assertThat(saved.index()).isZero();
+
+    writers.release();
+    settle();
+    assertThat(saved.index()).isEqualTo(3);
+    assertThat(writers.tryAcquire()).isTrue();
   }
 
   private int countFreeShares() {
