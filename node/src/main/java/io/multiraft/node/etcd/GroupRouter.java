@@ -45,6 +45,8 @@ public final class GroupRouter implements ServerInterceptor {
       Set.of(HealthGrpc.SERVICE_NAME, ServerReflectionGrpc.SERVICE_NAME);
 
   /** {@code *.localhost} resolves to the loopback address (RFC 6761). */
+  private static final Optional<String> LOCALHOST = Optional.of("localhost");
+
   private static final Pattern GROUP_AT_LOCALHOST =
       Pattern.compile("[^.]+\\.localhost\\.?(:[0-9]+)?", Pattern.CASE_INSENSITIVE);
 
@@ -256,7 +258,9 @@ public final class GroupRouter implements ServerInterceptor {
     return GroupName.ofAuthority(authority)
         .map(
             name ->
-                GROUP_AT_LOCALHOST.matcher(authority).matches() && find(name).isEmpty()
+                name.namespace().equals(LOCALHOST) // spares most calls the pattern
+                        && GROUP_AT_LOCALHOST.matcher(authority).matches()
+                        && find(name).isEmpty()
                     ? new GroupName(name.name(), Optional.empty())
                     : name);
   }
