@@ -129,6 +129,25 @@ class LogBoundTest {
     }
   }
 
+  @Test
+  void smallTailIsNotWrittenAgainWhileSpaceIsLow() throws Exception {
+    try (NodeLog log = open(2)) {
+      write(log, groups.get(2));
+      while (log.metrics().segments() < 2 * SEGMENTS) {
+        write(log, groups.get(1));
+      }
+      assertThat(asked).extracting(PinnedSegment::remedy).contains(Remedy.REWRITE);
+      asked.clear();
+      files.usableBytes(RESERVE_BYTES - 1);
+
+      checkSpace(log);
+
+      assertThat(asked)
+          .extracting(PinnedSegment::remedy)
+          .containsExactly(Remedy.SNAPSHOT, Remedy.SNAPSHOT);
+    }
+  }
+
   private void checkSpace(NodeLog log) {
     assertThat(log.checkSpace()).isTrue();
     drain();

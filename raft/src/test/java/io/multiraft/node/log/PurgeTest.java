@@ -183,7 +183,7 @@ class PurgeTest {
         submit(log, other);
         submit(log, idle);
       }
-      assertThat(idle.firstIndex()).as("not the whole log").isBetween(2L, 20L);
+      assertThat(idle.firstIndex()).as("not the whole log").isEqualTo(13);
     }
   }
 

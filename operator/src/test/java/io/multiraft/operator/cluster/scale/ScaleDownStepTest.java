@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.operator.admin.GroupDocument;
 import io.multiraft.operator.cluster.Settings;
-import io.multiraft.operator.cluster.model.GroupsOnNodes;
+import io.multiraft.operator.cluster.model.NoRaftGroups;
 import io.multiraft.operator.fake.FakeApiServer;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.Views;
@@ -28,23 +28,6 @@ class ScaleDownStepTest {
           status: {leavingNodes: [demo-3]}
           """,
           RaftCluster.class);
-
-  private static final class NoRaftGroups implements GroupsOnNodes {
-    @Override
-    public List<String> needingMoreThan(ClusterKey cluster, int nodes) {
-      return List.of();
-    }
-
-    @Override
-    public List<String> bootstrappingOn(ClusterKey cluster, int nodeId) {
-      return List.of();
-    }
-
-    @Override
-    public List<String> withMemberOn(ClusterKey cluster, int nodeId) {
-      return List.of();
-    }
-  }
 
   @Test
   void removesADeadNodeWhoseMembersWereReplaced() throws Exception {

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftClusterStatus;
 import io.multiraft.operator.admin.GroupDocument;
-import io.multiraft.operator.cluster.model.GroupsOnNodes;
+import io.multiraft.operator.cluster.model.NoRaftGroups;
 import io.multiraft.operator.cluster.model.Nodes;
 import io.multiraft.operator.cluster.model.Quorums;
 import io.multiraft.operator.fake.FakeApiServer;
@@ -45,17 +45,7 @@ class LostVolumeStepTest {
           PersistentVolumeClaimList.class);
 
   /** The group {@code ns/g1} has its only member on node 1. */
-  private static final class OneAlone implements GroupsOnNodes {
-    @Override
-    public List<String> needingMoreThan(ClusterKey cluster, int nodes) {
-      return List.of();
-    }
-
-    @Override
-    public List<String> bootstrappingOn(ClusterKey cluster, int nodeId) {
-      return List.of();
-    }
-
+  private static final class OneAlone extends NoRaftGroups {
     @Override
     public List<String> withMemberOn(ClusterKey cluster, int nodeId) {
       return nodeId == 1 ? List.of("ns/g1 with id 1") : List.of();
@@ -76,26 +66,16 @@ class LostVolumeStepTest {
 
   @Test
   void aNodeThatHasToWaitForSomebodyDoesNotHoldUpTheOthers() throws Exception {
-    AtomicLong now = new AtomicLong();
     Quorums quorums =
         Nodes.of(4).group(2, 3, 4, 2).contact(1, Contact.LOST).contact(2, Contact.LOST).quorums();
     try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(CLAIMS))) {
-      LostVolumeStep step =
-          new LostVolumeStep(
-              api.client(), new OneAlone(), new EventRecorder(api.client()), now::get);
-      LostVolumeStep.Outcome outcome = null;
-      for (int look = 0; look < 2; look++) {
-        outcome =
-            step.replaceLost(
-                DEMO,
-                CLUSTER,
-                List.of("demo-0", "demo-1", "demo-2", "demo-3"),
-                List.of(ending("demo-0"), ending("demo-1")),
-                CLAIMS.getItems(),
-                quorums,
-                Set.of());
-        now.addAndGet(Duration.ofHours(1).toNanos());
-      }
+      LostVolumeStep.Outcome outcome =
+          lookTwice(
+              api,
+              CLUSTER,
+              List.of("demo-0", "demo-1", "demo-2", "demo-3"),
+              List.of(ending("demo-0"), ending("demo-1")),
+              quorums);
       assertThat(api.asked().stream().filter(one -> one.startsWith("DELETE")))
           .satisfiesExactly(
               claim -> assertThat(claim).contains("data-demo-1"),
@@ -149,29 +129,29 @@ class LostVolumeStepTest {
   /** Asserts that nothing is deleted although demo-1 is lost, and returns the message. */
   private static String whyDemo1IsKept(RaftCluster cluster, GroupDocument... onDemo0)
       throws Exception {
-    AtomicLong now = new AtomicLong();
     Quorums quorums =
         new Quorums(
             List.of(Views.synced(1, List.of(onDemo0)).snapshot(), Views.lost(2).snapshot()));
     try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(CLAIMS))) {
-      LostVolumeStep step =
-          new LostVolumeStep(
-              api.client(), new OneAlone(), new EventRecorder(api.client()), now::get);
-      LostVolumeStep.Outcome outcome = null;
-      for (int look = 0; look < 2; look++) {
-        outcome =
-            step.replaceLost(
-                DEMO,
-                cluster,
-                List.of("demo-0", "demo-1"),
-                List.of(ending("demo-1")),
-                CLAIMS.getItems(),
-                quorums,
-                Set.of());
-        now.addAndGet(Duration.ofHours(1).toNanos());
-      }
+      LostVolumeStep.Outcome outcome =
+          lookTwice(api, cluster, List.of("demo-0", "demo-1"), List.of(ending("demo-1")), quorums);
       assertThat(api.asked()).noneMatch(one -> one.startsWith("DELETE"));
       return outcome.healthy().orElseThrow().message();
     }
+  }
+
+  /** Returns the outcome of the second look, an hour after the first. */
+  private static LostVolumeStep.Outcome lookTwice(
+      FakeApiServer api,
+      RaftCluster cluster,
+      List<String> expected,
+      List<Pod> pods,
+      Quorums quorums) {
+    AtomicLong now = new AtomicLong();
+    LostVolumeStep step =
+        new LostVolumeStep(api.client(), new OneAlone(), new EventRecorder(api.client()), now::get);
+    step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, Set.of());
+    now.addAndGet(Duration.ofHours(1).toNanos());
+    return step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, Set.of());
   }
 }
