@@ -216,7 +216,7 @@ final class MembershipPlanner {
     }
     long voters = count(now, seat -> seat.voter() && seat.stays());
     if (voters < now.wantedVoters()) {
-      return promotion(now).orElseGet(() -> oneMore(now));
+      return replacedVoter(now).or(() -> promotion(now)).orElseGet(() -> oneMore(now));
     }
     Optional<Step> better = VoterSpread.improve(now);
     if (better.isPresent()) {
@@ -274,6 +274,25 @@ final class MembershipPlanner {
         () ->
             first(now, seat -> !seat.voter() && !seat.stays())
                 .map(seat -> new Step.Remove(seat.serverId(), seat.nodeId())));
+  }
+
+  /**
+   * A voter whose replacement votes goes before the next is replaced: {@link
+   * DesiredMembership#kept} counts on one extra voter at most. Only from an even number, where the
+   * quorum shrinks too, so that the group survives as many failures as before.
+   */
+  private static Optional<Step> replacedVoter(Situation now) {
+    long voters = count(now, Seat::voter);
+    if (voters <= now.wantedVoters() || voters % 2 != 0) {
+      return Optional.empty();
+    }
+    return now.seats().stream()
+        .filter(seat -> seat.voter() && !seat.stays() && !seat.leader())
+        .min(
+            Comparator.comparing(Seat::isUsable)
+                .thenComparing(seat -> seat.health() == Health.HERE)
+                .thenComparing(Seat::serverId))
+        .map(seat -> new Step.Remove(seat.serverId(), seat.nodeId()));
   }
 
   /** One more voter is needed and there is a learner: it becomes one, once it can. */

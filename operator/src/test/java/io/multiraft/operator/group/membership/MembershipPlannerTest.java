@@ -214,6 +214,46 @@ class MembershipPlannerTest {
     assertThat(plan(3, 3, seats, List.of())).isEqualTo(new Step.NoSpare(List.of(), List.of(3)));
   }
 
+  /** A kept group takes two voters more for the number that it should have. */
+  @Test
+  void removesAReplacedVoterBeforeAddingTheNext() {
+    Spare spare = new Spare(9, 0, NOWHERE);
+    Seat second = leaving(SECOND);
+    Seat third = leaving(voter(3, Health.HERE));
+    Seat fourth = voter(4, Health.HERE);
+    assertThat(plan(3, 4, List.of(LEADER, second, third, fourth), List.of(), spare))
+        .isEqualTo(new Step.Remove(2, 2));
+    assertThat(plan(3, 4, List.of(LEADER, third, fourth), List.of(), spare))
+        .isEqualTo(new Step.Join(9, 5));
+    for (Seat silent : List.of(voter(3, Health.GONE), leaving(voter(3, Health.AWAY)))) {
+      assertThat(plan(3, 4, List.of(LEADER, second, silent, fourth), List.of(), spare))
+          .as("one that does not serve goes first")
+          .isEqualTo(new Step.Remove(3, 3));
+    }
+    List<Seat> twoLost =
+        List.of(
+            LEADER,
+            SECOND,
+            voter(3, Health.GONE),
+            fourth,
+            voter(5, Health.GONE),
+            voter(6, Health.HERE));
+    assertThat(plan(5, 6, twoLost, List.of(), spare)).isEqualTo(new Step.Remove(3, 3));
+  }
+
+  @Test
+  void keepsLeavingVotersThatTheQuorumNeeds() {
+    List<Seat> seats =
+        List.of(
+            LEADER,
+            leaving(SECOND),
+            leaving(voter(3, Health.HERE)),
+            leaving(voter(4, Health.HERE)),
+            voter(5, Health.AWAY));
+    assertThat(plan(3, 5, seats, List.of(), new Spare(9, 0, NOWHERE)))
+        .isEqualTo(new Step.Join(9, 6));
+  }
+
   @Test
   void transfersLeadershipBeforeLeavingANode() {
     Seat leader = leaving(LEADER);
