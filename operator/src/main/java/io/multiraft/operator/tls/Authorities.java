@@ -18,8 +18,8 @@ public record Authorities(List<Authority> all) {
   /** How long before the end of the newest there is to be another one. */
   static final Duration SUCCESSOR_BEFORE_END = Duration.ofDays(400);
 
-  /** How long an authority is trusted before it signs: so long do programs keep what they read. */
-  static final Duration TRUSTED_BEFORE_SIGNING = Duration.ofDays(30);
+  /** How long an authority is trusted before it signs: clients keep a bundle for four months. */
+  static final Duration TRUSTED_BEFORE_SIGNING = Duration.ofDays(150);
 
   public Authorities {
     if (all.isEmpty()) {

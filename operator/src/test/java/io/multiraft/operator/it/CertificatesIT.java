@@ -207,7 +207,7 @@ class CertificatesIT {
               "Renewed the certificates of demo-0, demo-1.",
               "Renewed the certificates of demo-0, demo-1.",
               "Renewed the certificates of the operator.",
-              "Added a certificate authority. It is trusted from now on and starts to sign in 30 days.",
+              "Added a certificate authority. It is trusted from now on and starts to sign in 150 days.",
               "Renewed the certificates of demo-0, demo-1.",
               "Renewed the certificates of the operator.");
     }

@@ -24,6 +24,10 @@ import org.junit.jupiter.api.Test;
 class AuthoritiesTest {
   private static final Instant BEGIN = Instant.parse("2026-12-17T00:00:00Z");
   private static final Duration STEP = Duration.ofDays(10);
+
+  /** That of today and those of 130 days: clients may keep what they read for four months. */
+  private static final int BUNDLES_OF_FOUR_MONTHS = 14;
+
   private static final Purpose NODE =
       Purpose.node("demo.default", 1, "demo-0", List.of("*.default.svc"), List.of("127.0.0.1"));
   private static final Purpose CLIENT =
@@ -64,10 +68,10 @@ class AuthoritiesTest {
       node = node.isGood(NODE, signer, now) ? node : signer.issue(NODE, now);
       client = client.isGood(CLIENT, signer, now) ? client : signer.issue(CLIENT, now);
       readLately.addLast(authorities.bundle());
-      if (readLately.size() > 3) {
+      if (readLately.size() > BUNDLES_OF_FOUR_MONTHS) {
         readLately.removeFirst();
       }
-      for (String bundle : readLately) {
+      for (String bundle : Set.copyOf(readLately)) {
         assertThat(trusts(bundle, node.certificate(), now)).as("a node at %s", now).isTrue();
         assertThat(trusts(bundle, client.certificate(), now)).as("a client at %s", now).isTrue();
       }

@@ -104,7 +104,7 @@ public final class ClusterEvents {
     String message;
     if (now.containsAll(before)) {
       message =
-          "Added a certificate authority. It is trusted from now on and starts to sign in 30"
+          "Added a certificate authority. It is trusted from now on and starts to sign in 150"
               + " days.";
     } else if (before.containsAll(now)) {
       message = "Removed an expired certificate authority; only its successor is trusted.";
