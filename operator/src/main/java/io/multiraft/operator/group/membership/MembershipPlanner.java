@@ -299,7 +299,7 @@ final class MembershipPlanner {
   private static Optional<Step> promotion(Situation now) {
     DomainCounts counts = VoterSpread.counts(now);
     return now.seats().stream()
-        .filter(seat -> !seat.voter())
+        .filter(seat -> !seat.voter() && !VoterSpread.hasBetterChoice(now, seat))
         .min(
             Comparator.comparing((Seat seat) -> !seat.caughtUp())
                 .thenComparing(seat -> counts.around(seat.location()), Arrays::compare)

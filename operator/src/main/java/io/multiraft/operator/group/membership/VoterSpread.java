@@ -41,6 +41,21 @@ final class VoterSpread {
   }
 
   /**
+   * Whether a voter that leaves is better replaced in a less crowded place than by this learner.
+   * Never while a voter is lost: then the fastest replacement is the best.
+   */
+  static boolean hasBetterChoice(Situation now, Seat learner) {
+    List<Seat> voters = now.seats().stream().filter(Seat::voter).toList();
+    if (voters.stream().noneMatch(Seat::leaving) || !voters.stream().allMatch(Seat::isUsable)) {
+      return false;
+    }
+    DomainCounts counts = counts(now);
+    int[] crowding = counts.around(learner.location());
+    return newcomers(now).stream()
+        .anyMatch(one -> Arrays.compare(counts.around(one.location()), crowding) < 0);
+  }
+
+  /**
    * The next step to one more voter where that lets another one go and spreads them better. Which
    * one goes is seen when the new one votes: it is in the fullest domain then.
    */

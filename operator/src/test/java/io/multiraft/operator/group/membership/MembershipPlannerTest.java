@@ -412,6 +412,37 @@ class MembershipPlannerTest {
   }
 
   @Test
+  void replacesALeavingVoterInItsZoneRatherThanByALearnerInAnother() {
+    List<Seat> seats =
+        new ArrayList<>(
+            List.of(
+                in("c", LEADER),
+                in("b", SECOND),
+                in("a", leaving(voter(3, Health.HERE))),
+                in("b", learner(4, 4, true))));
+    Spare spare = new Spare(5, 0, at("a"));
+    assertThat(learning(1, seats, spare)).isEqualTo(new Step.Join(5, 5));
+    assertThat(learning(1, seats, new Spare(5, 0, at("c"))))
+        .as("no node is better")
+        .isEqualTo(new Step.Promote(4, 4));
+    List<Seat> lost = new ArrayList<>(seats);
+    lost.set(2, in("a", voter(3, Health.GONE)));
+    assertThat(learning(1, lost, spare))
+        .as("a lost voter is replaced at once")
+        .isEqualTo(new Step.Promote(4, 4));
+
+    List<Replica> joiner = List.of(new Replica(5, 5, false, at("a")));
+    assertThat(MembershipPlanner.plan(new Situation(7, 3, 1, false, 4, seats, joiner, List.of())))
+        .isEqualTo(new Step.Add(5, 5));
+    seats.add(in("a", learner(5, 5, false)));
+    assertThat(learning(1, seats)).isEqualTo(new Step.CatchUp(5));
+    seats.set(4, in("a", learner(5, 5, true)));
+    assertThat(learning(1, seats)).isEqualTo(new Step.Promote(5, 5));
+    seats.set(4, in("a", voter(5, Health.HERE)));
+    assertThat(learning(1, seats)).isEqualTo(new Step.Remove(3, 3));
+  }
+
+  @Test
   void placesNewMembersInTheLeastCrowdedZone() {
     List<Seat> seats = List.of(in("a", LEADER), in("b", SECOND), in("c", voter(3, Health.GONE)));
     assertThat(plan(3, 3, seats, List.of(), new Spare(4, 0, at("a")), new Spare(5, 9, at("c"))))
