@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 final class MoveLimiter {
   static final int MAX_AT_ONCE = 16;
   static final Duration COUNTS_FOR = Duration.ofSeconds(60);
+  private static final String BEGINS = "begins";
 
   private record Move(ClusterKey cluster, String step, long sinceNanos) {}
 
@@ -24,12 +25,17 @@ final class MoveLimiter {
     this.nanoClock = nanoClock;
   }
 
-  /** Admits a group if there is room. */
+  /** Admits a group if the others leave room. One that has to wait does not count meanwhile. */
   synchronized boolean tryBegin(ClusterKey cluster, String groupUid) {
-    if (!byGroupUid.containsKey(groupUid) && count(cluster) >= MAX_AT_ONCE) {
+    Move before = byGroupUid.get(groupUid);
+    if (before != null && before.step().equals(BEGINS)) {
+      return true;
+    }
+    byGroupUid.remove(groupUid);
+    if (count(cluster) >= MAX_AT_ONCE) {
       return false;
     }
-    recordProgress(cluster, groupUid, "begins");
+    recordProgress(cluster, groupUid, BEGINS);
     return true;
   }
 

@@ -29,6 +29,22 @@ class MoveLimiterTest {
   }
 
   @Test
+  void limitsGroupsThatTookAnotherStepFirst() {
+    int groups = 3 * MoveLimiter.MAX_AT_ONCE;
+    IntStream.range(0, groups).forEach(i -> moves.recordProgress(DEMO, "u" + i, "removes"));
+    assertThat(IntStream.range(0, groups).filter(i -> moves.tryBegin(DEMO, "u" + i)).count())
+        .isEqualTo(MoveLimiter.MAX_AT_ONCE);
+  }
+
+  @Test
+  void aGroupKeepsItsPlaceForItsNextMember() {
+    fill();
+    moves.recordProgress(DEMO, "u3", "removes");
+    assertThat(moves.tryBegin(DEMO, "next")).isFalse();
+    assertThat(moves.tryBegin(DEMO, "u3")).isTrue();
+  }
+
+  @Test
   void countsMovesOfAFormerOperator() {
     IntStream.range(0, MoveLimiter.MAX_AT_ONCE)
         .forEach(i -> moves.recordProgress(DEMO, "u" + i, "catches up"));
