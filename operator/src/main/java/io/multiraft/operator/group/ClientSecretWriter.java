@@ -124,7 +124,9 @@ final class ClientSecretWriter {
     Duration lookEvery = lookEvery(known.size());
     Key key = new Key(group.getMetadata().getUid(), wanted.name());
     Known good = new Known(wanted.uid(), endpoint, authorities.get(), now);
-    if (isNamed && endpoint.equals(GroupPlan.status(group).endpoint())) {
+    if (isNamed
+        && endpoint.equals(GroupPlan.status(group).endpoint())
+        && !certificates.hasNewAuthority(GroupPlan.cluster(group))) {
       // An operator that has just started looks at all of them, but not at once.
       known.computeIfAbsent(key, first -> good.until(now.plus(upTo(lookEvery))));
     }

@@ -21,6 +21,9 @@ public record Authorities(List<Authority> all) {
   /** How long an authority is trusted before it signs: clients keep a bundle for four months. */
   static final Duration TRUSTED_BEFORE_SIGNING = Duration.ofDays(150);
 
+  /** How long an authority counts as new, including the hour by which it is backdated. */
+  private static final Duration NEW_FOR = Duration.ofDays(1);
+
   public Authorities {
     if (all.isEmpty()) {
       throw new IllegalArgumentException("a cluster has at least one authority");
@@ -59,6 +62,11 @@ public record Authorities(List<Authority> all) {
       }
     }
     return signer;
+  }
+
+  /** Whether the signer was made so recently that some clients may not have it yet. */
+  public boolean isSignerNew(Instant now) {
+    return now.isBefore(signer(now).certificate().getNotBefore().toInstant().plus(NEW_FOR));
   }
 
   /** The certificates of all of them in PEM: whom everybody is to trust. */

@@ -3,6 +3,7 @@ package io.multiraft.operator.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.cluster.Settings;
@@ -18,6 +19,7 @@ import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -52,19 +54,23 @@ class ClientSecretStepTest {
   }
 
   private static ClientSecretStep step(FakeApiServer api, RaftGroup group) {
+    return step(api, group, InstantSource.system());
+  }
+
+  /** That of an operator that has just started. */
+  private static ClientSecretStep step(FakeApiServer api, RaftGroup group, InstantSource clock) {
     SecretStore secrets = new SecretStore(api.client());
     ClusterCertificates certificates =
         new ClusterCertificates(
             secrets,
-            InstantSource.system(),
+            clock,
             new ClusterEvents(new EventRecorder(api.client()), System::nanoTime),
             cluster -> {});
     certificates.ensure(Settings.of("default", "demo", "{}"));
     return new ClientSecretStep(
         certificates,
         cluster -> List.of(group),
-        new ClientSecretWriter(
-            certificates, secrets, new ObjectDeleter(api.client()), InstantSource.system()));
+        new ClientSecretWriter(certificates, secrets, new ObjectDeleter(api.client()), clock));
   }
 
   /** What the nodes were told last. */
@@ -125,6 +131,34 @@ class ClientSecretStepTest {
           .singleElement(STRING)
           .contains("former-secret");
     }
+  }
+
+  @Test
+  void checksSecretsRightAfterAStartOnlyWhileTheAuthorityIsNew() throws Exception {
+    String secrets = "/api/v1/namespaces/default/secrets/";
+    Map<String, String> objects = new ConcurrentHashMap<>();
+    RaftGroup group = group("{clientSecret: team-a-client, endpoint: '%s'}".formatted(ENDPOINT));
+    Instant begin = Instant.parse("2026-12-17T00:00:00Z");
+    try (FakeApiServer api = FakeApiServer.storing(objects)) {
+      step(api, group, () -> begin).ensure(group("{}"), ENDPOINT);
+
+      ClientSecretStep calm = step(api, group, () -> begin.plus(Duration.ofDays(2)));
+      int calls = api.asked().size();
+      calm.ensure(group, ENDPOINT);
+      assertThat(api.asked()).as("the authority is old").hasSize(calls);
+
+      // An operator replaces the authority and stops before it gets to the group.
+      objects.remove(secrets + "demo-ca");
+      Instant replaced = begin.plus(Duration.ofDays(3));
+      step(api, group, () -> replaced);
+      step(api, group, () -> replaced.plus(Duration.ofHours(2))).ensure(group, ENDPOINT);
+      assertThat(authorities(objects.get(secrets + "team-a-client")))
+          .isEqualTo(authorities(objects.get(secrets + "demo-ca")));
+    }
+  }
+
+  private static String authorities(String secret) {
+    return SecretStore.text(Serialization.unmarshal(secret, Secret.class), "ca.crt");
   }
 
   @Test

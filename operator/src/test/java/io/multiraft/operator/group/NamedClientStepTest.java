@@ -196,9 +196,10 @@ class NamedClientStepTest {
   /** After a restart only the status tells which certificates there are. */
   @Test
   void nextOperatorGoesOnWithTheUidsInTheStatus() {
-    List<ReadyClient> ready = List.of(new ReadyClient("billing", SECRET, "u"));
+    List<ReadyClient> ready = ensure("[{name: billing}]", List.of()).ready();
+    step = newStep();
     assertThat(ensure("[{name: billing}]", ready).ready()).isEqualTo(ready);
-    assertThat(lastUid()).isEqualTo("u");
+    assertThat(lastUid()).isEqualTo(ready.get(0).uid());
   }
 
   @Test

@@ -161,6 +161,14 @@ public final class ClusterCertificates {
     return Optional.ofNullable(clusters.get(cluster)).map(known -> known.bundle);
   }
 
+  /** Whether clients' Secrets may still hold an authority that was replaced. */
+  public boolean hasNewAuthority(ClusterKey cluster) {
+    return Optional.ofNullable(clusters.get(cluster))
+        .map(known -> known.authorities)
+        .filter(authorities -> authorities.isSignerNew(clock.instant()))
+        .isPresent();
+  }
+
   /**
    * What the clients of one group need: the entries {@code ca.crt}, {@code tls.crt} and {@code
    * tls.key}, with the certificate that they have if that can stay.
