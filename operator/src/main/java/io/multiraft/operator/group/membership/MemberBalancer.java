@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -229,7 +230,11 @@ public final class MemberBalancer {
         for (MemberDocument member : leader.members()) {
           on.put(member.nodeId(), zone(cluster, member.nodeId()));
         }
-        groups.add(new Placed(leader.uid(), on, leader.leaderNodeId()));
+        Set<Integer> preferred =
+            group.getSpec().placement().leaders().stream()
+                .map(pod -> Names.ordinal(cluster.name(), pod) + 1)
+                .collect(Collectors.toSet());
+        groups.add(new Placed(leader.uid(), on, leader.leaderNodeId(), preferred));
       }
     }
     List<Move> moves =

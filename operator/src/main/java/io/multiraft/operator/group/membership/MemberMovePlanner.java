@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -29,15 +30,17 @@ final class MemberMovePlanner {
    *
    * @param zones of the nodes that have a member, by node; empty where a zone is not known
    * @param leader the node that leads, which moves last
+   * @param preferred the nodes that the spec prefers as leaders, whose members stay
    */
-  record Placed(String uid, Map<Integer, String> zones, int leader) {
+  record Placed(String uid, Map<Integer, String> zones, int leader, Set<Integer> preferred) {
     Placed {
       zones = Collections.unmodifiableSortedMap(new TreeMap<>(zones)); // in one order
     }
 
-    /** Whether it would be spread over zones as well as before. */
+    /** Whether it would keep its preferred nodes, and be spread over zones as well as before. */
     boolean mayGo(int from, int to, String zoneOfTarget) {
       return zones.containsKey(from)
+          && !preferred.contains(from)
           && !zones.containsKey(to)
           && (zoneOfTarget.isEmpty()
               || zones.get(from).equals(zoneOfTarget)

@@ -3,6 +3,7 @@ package io.multiraft.operator.group.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.multiraft.crds.MemberMove;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.admin.GroupDocument;
@@ -34,7 +35,11 @@ class MemberBalancerTest {
   private final AtomicLong nanos = new AtomicLong();
 
   private MemberBalancer balance() {
-    return new MemberBalancer(index(), new Topology(), changed -> {}, nanos::get);
+    return balance("{}");
+  }
+
+  private MemberBalancer balance(String placement) {
+    return new MemberBalancer(index(placement), new Topology(), changed -> {}, nanos::get);
   }
 
   private static GroupDocument group(int groupId, int serverId, Integer... nodeIds) {
@@ -81,7 +86,7 @@ class MemberBalancerTest {
         .toList();
   }
 
-  private static GroupIndex index() {
+  private static GroupIndex index(String placement) {
     List<RaftGroup> groups =
         IntStream.rangeClosed(1, 4)
             .mapToObj(
@@ -89,14 +94,27 @@ class MemberBalancerTest {
                     Serialization.unmarshal(
                         """
                         metadata: {namespace: default, name: g%1$d, uid: u%1$d}
-                        spec: {clusterRef: {name: demo}}
+                        spec: {clusterRef: {name: demo}, placement: %2$s}
                         """
-                            .formatted(groupId),
+                            .formatted(groupId, placement),
                         RaftGroup.class))
             .toList();
     GroupIndex index = new GroupIndex();
     index.open(new CachedGroups(groups), id -> Optional.of(DEMO));
     return index;
+  }
+
+  @Test
+  void membersStayOnPreferredLeaders() {
+    assertThat(nodesLeft("{}")).containsExactlyInAnyOrder("demo-0", "demo-1", "demo-2");
+    assertThat(nodesLeft("{preferredLeader: demo-2}")).containsOnly("demo-0", "demo-1");
+    assertThat(nodesLeft("{preferredLeaders: [demo-0, demo-2]}")).containsOnly("demo-1");
+  }
+
+  private List<String> nodesLeft(String placement) {
+    MemberBalancer balance = balance(placement);
+    balance.startMoves(CLUSTER, Set.of(1, 2, 3, 4), views());
+    return balance.currentMoves(DEMO).stream().map(MemberMove::from).toList();
   }
 
   @Test

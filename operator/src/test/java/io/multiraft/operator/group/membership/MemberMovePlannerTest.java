@@ -23,7 +23,7 @@ class MemberMovePlannerTest {
     for (int node : nodes) {
       on.put(node, "");
     }
-    return new Placed(uid, on, nodes[0]);
+    return new Placed(uid, on, nodes[0], Set.of());
   }
 
   private static Map<Integer, Integer> count(int nodes, List<Placed> groups) {
@@ -39,7 +39,7 @@ class MemberMovePlannerTest {
     Map<Integer, String> on = new HashMap<>(group.zones());
     assertThat(on.remove(move.from())).isNotNull();
     assertThat(on.put(move.to(), zones.getOrDefault(move.to(), ""))).isNull();
-    return new Placed(group.uid(), on, on.keySet().iterator().next());
+    return new Placed(group.uid(), on, on.keySet().iterator().next(), Set.of());
   }
 
   @Test
@@ -86,7 +86,7 @@ class MemberMovePlannerTest {
     Map<Integer, String> zones = Map.of(1, "a", 2, "b", 3, "c", 4, "a");
     List<Placed> groups = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
-      groups.add(new Placed("g" + i, Map.of(1, "a", 2, "b", 3, "c"), i % 3 + 1));
+      groups.add(new Placed("g" + i, Map.of(1, "a", 2, "b", 3, "c"), i % 3 + 1, Set.of()));
     }
     Set<Integer> from = new HashSet<>();
     Set<String> who = new HashSet<>();
