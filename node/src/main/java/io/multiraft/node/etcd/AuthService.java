@@ -48,6 +48,7 @@ import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvError;
 import io.multiraft.node.kv.KvException;
 import io.multiraft.node.kv.KvResult;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -58,6 +59,9 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   private static final int OPTIONS_FIELD = 3;
 
   private static final int NO_PASSWORD_FIELD = 1;
+
+  /** {@code AuthUserChangePasswordRequest.hashedPassword}, which they do not have either. */
+  private static final int HASHED_PASSWORD_FIELD = 3;
 
   /** As etcd, with this code. */
   private static final Status NO_PASSWORD_USER =
@@ -266,7 +270,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
         observer,
         AuthChange.USER_CHANGE_PASSWORD,
         passwords
-            .hash(request.getPassword())
+            .hashForChange(request.getPassword(), hashedPassword(request))
             .thenApply(
                 stored ->
                     AuthUserChangePasswordRequest.newBuilder()
@@ -275,6 +279,12 @@ final class AuthService extends AuthGrpc.AuthImplBase {
                         .build()
                         .toByteString()),
         header -> AuthUserChangePasswordResponse.newBuilder().setHeader(header).build());
+  }
+
+  private static String hashedPassword(AuthUserChangePasswordRequest request) {
+    List<ByteString> values =
+        request.getUnknownFields().getField(HASHED_PASSWORD_FIELD).getLengthDelimitedList();
+    return values.isEmpty() ? "" : values.get(values.size() - 1).toStringUtf8();
   }
 
   @Override

@@ -5,12 +5,15 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Hashes passwords with bcrypt, which is slow on purpose. So it has threads of its own: many logins
@@ -22,6 +25,10 @@ final class Passwords {
 
   /** bcrypt ignores what follows, so etcd refuses longer ones, too. */
   private static final int MAX_BYTES = 72;
+
+  /** A bcrypt hash of cost 4 to 12. Each step doubles the time for which a login takes a thread. */
+  private static final Pattern ACCEPTED_HASH =
+      Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-2])\\$[./A-Za-z0-9]{53}");
 
   private static final int IDLE_SECONDS = 10;
 
@@ -52,6 +59,39 @@ final class Passwords {
               .asRuntimeException());
     }
     return run(() -> ByteString.copyFrom(BCrypt.with(BCrypt.Version.VERSION_2A).hash(COST, bytes)));
+  }
+
+  /**
+   * Returns the hash for a changed password, which is never empty; fails with the status for the
+   * client. As in etcd, a password wins over a hash, and without either no password matches.
+   *
+   * @param base64Hash a hash that the client has made, or empty
+   */
+  CompletableFuture<ByteString> hashForChange(String password, String base64Hash) {
+    if (!password.isEmpty()) {
+      return hash(password);
+    }
+    if (base64Hash.isEmpty()) {
+      return hash(UUID.randomUUID().toString());
+    }
+    ByteString given = decode(base64Hash);
+    if (!ACCEPTED_HASH.matcher(given.toStringUtf8()).matches()) {
+      return CompletableFuture.failedFuture(
+          Status.INVALID_ARGUMENT
+              .withDescription("hashedPassword must be a bcrypt hash of cost 4 to 12, in base64")
+              .asRuntimeException());
+    }
+    return CompletableFuture.completedFuture(given);
+  }
+
+  /** Ignores line breaks, as etcd does. Returns no bytes if this is not base64. */
+  private static ByteString decode(String base64) {
+    try {
+      return ByteString.copyFrom(
+          Base64.getDecoder().decode(base64.replace("\r", "").replace("\n", "")));
+    } catch (IllegalArgumentException e) {
+      return ByteString.EMPTY;
+    }
   }
 
   /** Returns whether this is the password with the hash. */

@@ -4,13 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordsTest {
+  private static final String SALT_AND_DIGEST =
+      "YfD2GaFxaZfyfQ99tr4hf.8U9HjHqRizvSGvU2TBI8vb/2R9seQNi";
+
   private final Passwords passwords = new Passwords(1);
 
   @Test
@@ -41,6 +48,39 @@ class PasswordsTest {
           assertThat(passwords.matches(password, stored).join()).as(password).isTrue();
           assertThat(passwords.matches("other", stored).join()).as(password).isFalse();
         });
+  }
+
+  private static String base64(String hash) {
+    return Base64.getMimeEncoder().encodeToString(hash.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"$2a$04$", "$2b$12$", "$2y$10$"})
+  void changeKeepsGivenHash(String prefix) {
+    String hash = prefix + SALT_AND_DIGEST;
+    assertThat(passwords.hashForChange("", base64(hash)).join().toStringUtf8()).isEqualTo(hash);
+  }
+
+  @Test
+  void changeWithoutPasswordAndHashMatchesNoPassword() {
+    ByteString hash = passwords.hashForChange("", "").join();
+    assertThat(hash.isEmpty()).as("an empty hash could never be changed again").isFalse();
+    assertThat(passwords.matches("", hash).join()).isFalse();
+  }
+
+  @Test
+  void changeRefusesMalformedAndCostlyHashes() {
+    for (String hash :
+        List.of(
+            "not base64",
+            "\n",
+            base64("x"),
+            base64("$2a$03$" + SALT_AND_DIGEST),
+            base64("$2a$13$" + SALT_AND_DIGEST),
+            base64("$2a$04$" + SALT_AND_DIGEST + "x"))) {
+      assertThatThrownBy(() -> passwords.hashForChange("", hash).join(), "%s", hash)
+          .hasMessageContaining("INVALID_ARGUMENT: hashedPassword must be a bcrypt hash");
+    }
   }
 
   @Test
