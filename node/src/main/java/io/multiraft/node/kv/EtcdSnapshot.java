@@ -15,6 +15,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -35,10 +36,17 @@ public final class EtcdSnapshot implements AutoCloseable {
   /** What etcd 3.6 writes, and what it needs to know which fields to expect. */
   private static final String STORAGE_VERSION = "3.6.0";
 
+  /** The order of a bucket. For names in UTF-8 it differs from the order of strings. */
+  private static final Comparator<BoltEntry> BY_KEY =
+      Comparator.comparing(BoltEntry::key, Arrays::compareUnsigned);
+
   private final RevisionStore store;
   private final RevisionStore.Pin pin;
   private final long revision;
-  private final NavigableMap<Long, EtcdLease> leases = new TreeMap<>();
+
+  /** In the order of their keys in the database. */
+  private final NavigableMap<Long, EtcdLease> leases = new TreeMap<>(Long::compareUnsigned);
+
   private final AuthState auth;
   private final long term;
   private final long appliedIndex;
@@ -102,21 +110,8 @@ public final class EtcdSnapshot implements AutoCloseable {
   private void describe(BoltContent.Buckets buckets) throws IOException {
     buckets.add("alarm", nothing -> {});
     buckets.add("auth", this::authSettings);
-    buckets.add(
-        "authRoles",
-        entries ->
-            auth.roles()
-                .forEach(
-                    role ->
-                        entries.accept(
-                            BoltEntry.of(role.getName().toByteArray(), role.toByteArray()))));
-    buckets.add(
-        "authUsers",
-        entries ->
-            auth.users()
-                .forEach(
-                    user ->
-                        entries.accept(entry(user.name(), AuthRecord.toEtcd(user).toByteArray()))));
+    buckets.add("authRoles", this::roles);
+    buckets.add("authUsers", this::users);
     buckets.add(
         "cluster", entries -> entries.accept(entry("clusterVersion", text(STORAGE_VERSION))));
     buckets.add("key", this::versions);
@@ -135,6 +130,20 @@ public final class EtcdSnapshot implements AutoCloseable {
   private void authSettings(Consumer<BoltEntry> entries) {
     entries.accept(entry("authEnabled", new byte[] {(byte) (auth.isEnabled() ? 1 : 0)}));
     entries.accept(entry("authRevision", number(auth.revision())));
+  }
+
+  private void roles(Consumer<BoltEntry> entries) {
+    auth.roles().stream()
+        .map(role -> BoltEntry.of(role.getName().toByteArray(), role.toByteArray()))
+        .sorted(BY_KEY)
+        .forEachOrdered(entries);
+  }
+
+  private void users(Consumer<BoltEntry> entries) {
+    auth.users().stream()
+        .map(user -> entry(user.name(), AuthRecord.toEtcd(user).toByteArray()))
+        .sorted(BY_KEY)
+        .forEachOrdered(entries);
   }
 
   private void meta(Consumer<BoltEntry> entries) {

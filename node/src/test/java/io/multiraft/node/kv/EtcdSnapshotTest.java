@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
@@ -179,6 +180,31 @@ class EtcdSnapshotTest {
     assertThat(back.auth().tokenKey())
         .as("tokens of the old store do not count")
         .isNotEqualTo(machine.auth().tokenKey());
+  }
+
+  @Test
+  void negativeAndPositiveLeaseIdsSurvive() throws Exception {
+    KeyValueStateMachine machine = new KeyValueStateMachine();
+    for (long id : new long[] {-1, 1}) {
+      apply(
+          machine,
+          new KvCommand.LeaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(60).build()));
+    }
+    assertThat(EtcdFile.read(write(machine)).leases().stream().map(Lease::id))
+        .containsExactly(-1L, 1L);
+  }
+
+  @Test
+  void namesThatSortDifferentlyInUtf8AndUtf16Survive() throws Exception {
+    KeyValueStateMachine machine = new KeyValueStateMachine();
+    List<String> names = List.of(Character.toString(0x1F600), Character.toString(0xFF21));
+    for (String name : names) {
+      change(machine, AuthChange.USER_ADD, AuthUserAddRequest.newBuilder().setName(name));
+      change(machine, AuthChange.ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(name));
+    }
+    AuthState back = EtcdFile.read(write(machine)).auth();
+    assertThat(back.users().stream().map(AuthUser::name)).containsExactlyElementsOf(names);
+    assertThat(back.roles()).hasSize(2).containsExactlyElementsOf(machine.auth().roles());
   }
 
   private void change(
