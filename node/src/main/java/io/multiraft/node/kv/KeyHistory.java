@@ -45,6 +45,13 @@ final class KeyHistory {
     return seen.array[index];
   }
 
+  /** Whether there is a version or deletion between two revisions, both included. */
+  boolean changedBetween(long from, long to) {
+    Versions seen = versions;
+    int index = lastAtOrBelow(seen, to);
+    return index >= 0 && seen.array[index].getModRevision() >= from;
+  }
+
   void append(KeyValue version) {
     Versions old = versions;
     KeyValue[] array = old.array;

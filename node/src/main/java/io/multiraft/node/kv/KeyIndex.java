@@ -30,6 +30,10 @@ final class KeyIndex {
     histories.remove(key.toByteArray());
   }
 
+  int size() {
+    return histories.size();
+  }
+
   /** A view of the histories in a range. */
   Collection<KeyHistory> in(KeyRange range) {
     if (range.isEmpty()) {

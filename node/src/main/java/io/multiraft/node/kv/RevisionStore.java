@@ -3,9 +3,10 @@ package io.multiraft.node.kv;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -41,6 +42,9 @@ final class RevisionStore {
       pins.remove(this);
     }
   }
+
+  /** A search for one key takes about as long as a scan of this many. */
+  private static final int KEYS_SCANNED_PER_SEARCH = 64;
 
   private final KeyIndex keys = new KeyIndex();
   private final RevisionLog log = new RevisionLog();
@@ -267,21 +271,35 @@ final class RevisionStore {
   /** Excludes pinned versions from the size, since other members may have freed them already. */
   private void countPinnedBytes() {
     long upTo = compactedRevision;
-    Set<ByteString> changedKeys = new HashSet<>();
+    long[] below = new long[1];
+    forEachKeyToFree(upTo, history -> below[0] += history.bytesBelow(upTo));
+    addBytes(pinnedBytes - below[0]);
+    pinnedBytes = below[0];
+  }
+
+  /**
+   * Visits each key once that changed after the freed revision, up to this one. Few keys are looked
+   * up; for many, a scan of all keys is faster.
+   */
+  private void forEachKeyToFree(long upTo, Consumer<KeyHistory> visitor) {
+    int maxSearches = keys.size() / KEYS_SCANNED_PER_SEARCH;
+    List<ByteString> changedKeys = new ArrayList<>();
     log.forEach(
         freedRevision + 1,
         upTo,
         change -> {
           changedKeys.add(change.getKey());
-          return true;
+          return changedKeys.size() <= maxSearches;
         });
-    long below = 0;
-    for (ByteString key : changedKeys) {
-      KeyHistory history = keys.find(key);
-      below += history == null ? 0 : history.bytesBelow(upTo);
+    if (changedKeys.size() <= maxSearches) {
+      changedKeys.stream().distinct().map(keys::find).filter(Objects::nonNull).forEach(visitor);
+      return;
     }
-    addBytes(pinnedBytes - below);
-    pinnedBytes = below;
+    for (KeyHistory history : keys.all()) {
+      if (history.changedBetween(freedRevision + 1, upTo)) {
+        visitor.accept(history);
+      }
+    }
   }
 
   /** Whether the next batch may have to free versions or changes. Writer only. */
@@ -303,13 +321,7 @@ final class RevisionStore {
     }
     addBytes(pinnedBytes);
     pinnedBytes = 0;
-    log.forEach(
-        freedRevision + 1,
-        upTo,
-        change -> {
-          free(change.getKey(), upTo);
-          return true;
-        });
+    forEachKeyToFree(upTo, history -> free(history, upTo));
     freedRevision = upTo;
     countPinnedBytes();
   }
@@ -339,13 +351,10 @@ final class RevisionStore {
     }
   }
 
-  private void free(ByteString key, long upTo) {
-    KeyHistory history = keys.find(key);
-    if (history != null) {
-      addBytes(-history.compact(upTo));
-      if (history.isEmpty()) {
-        keys.remove(key);
-      }
+  private void free(KeyHistory history, long upTo) {
+    addBytes(-history.compact(upTo));
+    if (history.isEmpty()) {
+      keys.remove(history.key());
     }
   }
 
@@ -391,7 +400,7 @@ final class RevisionStore {
       // Watches still read a deletion at the compacted revision, but the history does not
       // contain it, nor a version that the same transaction had put.
       if (KeyHistory.isDeletion(change) && change.getModRevision() <= compactedRevision) {
-        free(change.getKey(), compactedRevision);
+        free(keys.find(change.getKey()), compactedRevision);
       }
     }
   }
