@@ -141,6 +141,8 @@ public final class GroupManager {
         resume(spec.groupId());
       } catch (RefusedException e) {
         return CompletableFuture.completedFuture(new AddResult.Refused(e));
+      } catch (RuntimeException e) { // still create the others of the batch
+        return CompletableFuture.failedFuture(e);
       }
       return CompletableFuture.completedFuture(new AddResult.Existing(spec.groupId()));
     }
@@ -209,8 +211,8 @@ public final class GroupManager {
                         ? "in a storage of the program's own, which was not given"
                         : "with the node, and no other storage knows its votes"));
       }
+      starter.restart(recovered); // first: if the factory throws, the group still waits
       registry.removeWaiting(groupId);
-      starter.restart(recovered);
     }
   }
 
@@ -331,8 +333,8 @@ public final class GroupManager {
   }
 
   /**
-   * Number of groups with data on this node: running, failed, or being created or removed. Once the
-   * node is drained and this is 0, it stays 0.
+   * Number of groups with data on this node: running, waiting, failed, or being created or removed.
+   * Once the node is drained and this is 0, it stays 0.
    */
   public int countHeld() {
     return registry.countHeld();

@@ -228,9 +228,10 @@ final class GroupRegistry {
     return highestGroupIdSeen;
   }
 
-  /** Number of groups that run, have failed, or are being created or removed. */
+  /** Number of groups that run, wait, have failed, or are being created or removed. */
   synchronized int countHeld() {
     Set<Integer> held = new HashSet<>(running.keySet());
+    held.addAll(waiting.keySet());
     held.addAll(changeInProgress.keySet());
     tombstones.failed().forEach(failed -> held.add(failed.groupId()));
     return held.size();

@@ -61,9 +61,13 @@ final class ReplicaStarter {
     if (context.stateMachines().knows(groupId) && customLogs.matches(group)) {
       restart(group);
     } else {
-      registry.addWaiting(group);
-      dispatcher.register(groupId, new UnstartedReplica(StoredSpec.of(group)));
+      addWaiting(group);
     }
+  }
+
+  private void addWaiting(RecoveredState.Group group) {
+    registry.addWaiting(group);
+    dispatcher.register(group.creation().groupId(), new UnstartedReplica(StoredSpec.of(group)));
   }
 
   void restart(RecoveredState.Group recovered) {
@@ -146,7 +150,8 @@ final class ReplicaStarter {
 
   /**
    * Adds the creation of a replica to a batch. When the batch is durable, the replica starts and
-   * the result completes.
+   * the result completes. If it cannot start, the result fails and the group waits for its state
+   * machine.
    *
    * @param beginning the durable snapshot that the group starts from, if any
    * @param claimed released after the start
@@ -163,7 +168,8 @@ final class ReplicaStarter {
             ? spec.joinServerId()
             : spec.memberOn(context.self().nodeId()).orElseThrow().serverId();
     CompletableFuture<AddResult> result = new CompletableFuture<>();
-    GroupLog groupLog = context.log().create(StoredSpec.toRecord(spec, serverId, customLogs));
+    GroupCreated creation = StoredSpec.toRecord(spec, serverId, customLogs);
+    GroupLog groupLog = context.log().create(creation);
     if (beginning.isPresent()) {
       SnapshotMeta meta = beginning.get();
       groupLog.reset(meta);
@@ -187,12 +193,15 @@ final class ReplicaStarter {
               registry.release(spec.groupId(), claimed);
             }
           } catch (RuntimeException e) { // still start the others of the batch
-            LOG.error(
-                "Failed to start group {}; retrying at the next start of the node",
-                spec.groupId(),
-                e);
+            LOG.error("Failed to start group {}; it waits to be added again", spec.groupId(), e);
+            synchronized (registry) {
+              addWaiting(
+                  new RecoveredState.Group(
+                      creation, spec.uid(), groupLog.hardState(), beginning, groupLog));
+              registry.release(spec.groupId(), claimed);
+            }
             result.completeExceptionally(e);
-            claimed.completeExceptionally(e); // not released: only a restart of the node retries
+            claimed.complete(null);
             return;
           }
           LOG.info(

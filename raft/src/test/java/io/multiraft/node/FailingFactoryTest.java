@@ -1,0 +1,86 @@
+package io.multiraft.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A group whose state machine factory has thrown waits for the next {@code addGroup}. */
+class FailingFactoryTest {
+  @TempDir Path directory;
+  private final String endpoint = "127.0.0.1:" + FreePorts.next();
+  private final List<RaftMember> members = List.of(RaftMember.of(1, endpoint));
+  private RaftNode node;
+
+  @BeforeEach
+  void start() throws Exception {
+    node = RaftNode.builder(1, directory, endpoint).plaintextPeers().threads(1, 1).start();
+  }
+
+  @AfterEach
+  void stop() {
+    node.close();
+  }
+
+  @Test
+  void groupOnDiskKeepsItsLog() throws Exception {
+    get(add().append("a".getBytes(UTF_8)));
+    restart();
+    failToAdd();
+    assertThat(commands(add())).containsExactly("a");
+    restart();
+    assertThat(commands(add())).containsExactly("a");
+  }
+
+  @Test
+  void newGroupCanBeAddedAgain() throws Exception {
+    failToAdd();
+    get(add().append("a".getBytes(UTF_8)));
+    restart();
+    assertThat(commands(add())).containsExactly("a");
+  }
+
+  @Test
+  void newGroupCanBeRemoved() throws Exception {
+    failToAdd();
+    get(node.removeGroup(1));
+    restart();
+    assertThat(node.launcher().groupsWithoutStateMachine()).isEmpty();
+  }
+
+  private void restart() throws Exception {
+    stop();
+    start();
+  }
+
+  private RaftServer add() throws Exception {
+    return get(node.addGroup(1, id -> new CounterMachine(), members)).server();
+  }
+
+  private void failToAdd() {
+    CompletableFuture<GroupMember> added =
+        node.addGroup(
+            1,
+            id -> {
+              throw new IllegalStateException("not now");
+            },
+            members);
+    assertThatThrownBy(() -> get(added)).hasRootCauseMessage("not now");
+  }
+
+  private static List<String> commands(RaftServer server) throws Exception {
+    return get(server.read(machine -> ((CounterMachine) machine).commands()));
+  }
+
+  private static <T> T get(CompletableFuture<T> future) throws Exception {
+    return future.get(60, TimeUnit.SECONDS);
+  }
+}
