@@ -230,6 +230,17 @@ final class MessageSender {
     }
   }
 
+  /**
+   * Wakes the leader of a quiescent group: this follower stops although the node stays up, so it
+   * would count as live. NuRaft leaders do not quiesce.
+   */
+  void wakeLeader() {
+    core.config()
+        .server(core.leaderServerId())
+        .filter(leader -> NodeRef.fromAux(leader.aux()).isPresent())
+        .ifPresent(leader -> send(leader, new RaftMessage.WakeRequest(0, core.term())));
+  }
+
   /** Discards everything held back. */
   void stop() {
     firstHeld = null;

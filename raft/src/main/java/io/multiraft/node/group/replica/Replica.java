@@ -403,6 +403,8 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   private void stopParts(String why, ResultCode code) {
     if (core.role() == Role.LEADER) {
       messenger.wakeFollowers();
+    } else if (!lifecycle.stopsWithNode()) { // leaders notice a stopped node without waking
+      messenger.wakeLeader();
     }
     ticker.stop();
     quiescence.stop();

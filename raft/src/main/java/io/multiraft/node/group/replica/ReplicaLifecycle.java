@@ -63,6 +63,11 @@ public final class ReplicaLifecycle {
     return failure;
   }
 
+  /** Whether the replica, which is ending, has neither failed nor been removed. */
+  boolean stopsWithNode() {
+    return failure.isEmpty() && stopCode.equals(ResultCode.UNKNOWN_GROUP);
+  }
+
   /** Whether another replica may own the log now. A failed replica keeps its log. */
   boolean hasReleasedLog() {
     return logReleased;

@@ -407,6 +407,9 @@ final class Raft {
       roles.forgetLeader();
       election.leaderLost();
       election.leadershipEnded();
+    } else if (leadership() != null
+        && state.membership().inForce().server(fromServerId).isPresent()) {
+      leadership().wake(); // the sender may have agreed to quiesce in the current round
     }
     state.send(fromServerId, new WakeResponse(request.correlation(), state.term()));
   }

@@ -472,6 +472,18 @@ class QuiescenceTranscriptTest {
   }
 
   @Test
+  void leaderDoesNotQuiesceWithFollowerThatStoppedAfterAgreeing() {
+    Scenario s = ofThree();
+    s.elect(1);
+    s.pass(IDLE);
+    s.timeout(1);
+    s.exchange(1, 2);
+    s.inject(2, 1, new RaftMessage.WakeRequest(900, 1));
+    s.exchange(1, 3);
+    assertThat(s.core(1).isQuiescent()).isFalse();
+  }
+
+  @Test
   void removedMemberDoesNotWakeGroup() {
     Scenario s = resting();
     s.inject(4, 1, new RaftMessage.PreVoteRequest(1, 1, 1, 1, 1));
