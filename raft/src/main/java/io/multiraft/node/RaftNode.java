@@ -159,7 +159,7 @@ public final class RaftNode implements AutoCloseable {
 
   /**
    * Transfers leaderships to other nodes, stops, and waits for listeners, within {@link
-   * Builder#shutdownTimeout}. Pending calls fail. Further calls do nothing.
+   * Builder#shutdownTimeout}. Pending and later calls of members fail. Further calls do nothing.
    */
   @Override
   public void close() {

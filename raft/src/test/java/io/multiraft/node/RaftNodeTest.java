@@ -106,6 +106,26 @@ class RaftNodeTest {
   }
 
   @Test
+  void callsAfterCloseFail() throws Exception {
+    start(1);
+    RaftServer server = addGroup(1).get(0).server();
+    nodes.get(0).close();
+    List<CompletableFuture<?>> calls =
+        List.of(
+            server.append("a".getBytes(UTF_8)),
+            server.read(machine -> machine),
+            server.snapshot(),
+            nodes.get(0).removeGroup(1));
+    for (CompletableFuture<?> call : calls) {
+      assertThatThrownBy(() -> get(call))
+          .cause()
+          .isInstanceOfSatisfying(
+              RaftException.class,
+              failure -> assertThat(failure.reason()).isEqualTo(RaftException.Reason.STOPPED));
+    }
+  }
+
+  @Test
   void needsToKnowWhetherToUseTls() {
     assertThatThrownBy(() -> RaftNode.builder(1, directory, "127.0.0.1:1").start())
         .isInstanceOf(IllegalArgumentException.class)

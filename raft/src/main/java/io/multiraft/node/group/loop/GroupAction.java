@@ -12,6 +12,9 @@ public abstract class GroupAction {
   /** Runs on the group's event loop. */
   protected abstract void run();
 
+  /** Called instead of {@link #run} if the event loop has ended. Any thread. */
+  void refuse() {}
+
   static GroupAction of(Runnable action) {
     return new GroupAction() {
       @Override

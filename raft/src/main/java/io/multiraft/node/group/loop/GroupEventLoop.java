@@ -6,6 +6,7 @@ import io.multiraft.node.port.shared.MpscQueue;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -73,6 +74,9 @@ public final class GroupEventLoop {
   private long busyNanos;
 
   private volatile long lastTurnNanos;
+
+  /** The loop's thread has ended, and actions are refused. */
+  private volatile boolean ended;
 
   /**
    * @param clock the node's clock
@@ -194,8 +198,38 @@ public final class GroupEventLoop {
   public void execute(Inbox inbox, GroupAction action) {
     if (inbox.add(action)) {
       queued.add(inbox);
-      schedule();
+      if (ended) {
+        refuseQueued();
+      } else {
+        schedule();
+      }
     }
+  }
+
+  /** Once the loop's thread has ended, refuses the actions that are left and all later ones. */
+  public void refuseActionsWhenEnded() {
+    loop.terminationFuture()
+        .addListener(
+            terminated -> {
+              ended = true;
+              refuseQueued();
+            });
+  }
+
+  private void refuseQueued() {
+    List<GroupAction> left = new ArrayList<>();
+    synchronized (queued) { // in place of the loop's thread
+      Inbox inbox = servedAgain != null ? servedAgain : queued.poll();
+      servedAgain = null;
+      for (; inbox != null; inbox = queued.poll()) {
+        do {
+          for (GroupAction action = inbox.poll(); action != null; action = inbox.poll()) {
+            left.add(action);
+          }
+        } while (inbox.endSlice());
+      }
+    }
+    left.forEach(GroupAction::refuse); // without the lock: it runs the callers' continuations
   }
 
   private void schedule() {
@@ -203,7 +237,7 @@ public final class GroupEventLoop {
       try {
         loop.execute(this::turn);
       } catch (RejectedExecutionException e) {
-        // The node is stopping, and the loop and its groups have already ended.
+        // The node is stopping; what is queued is refused when the loop has ended.
         return;
       }
     }

@@ -50,29 +50,42 @@ public final class ReplicaExecutor {
    * stopped.
    */
   public void execute(Runnable action, Consumer<RaftException> refused) {
-    loop.execute(group, () -> run(action, refused));
+    submit(new Call(action, refused, false));
   }
 
   /** Like {@link #execute(Runnable, Consumer)} for a call that may time out. */
   public void call(Runnable action, Consumer<RaftException> refused) {
-    loop.execute(
-        group,
-        () -> {
-          if (run(action, refused)) {
-            loop.markWaiting(group);
-          }
-        });
+    submit(new Call(action, refused, true));
   }
 
-  /** Returns false if the replica has stopped. */
-  private boolean run(Runnable action, Consumer<RaftException> refused) {
-    if (stopped) {
-      refused.accept(new RaftException(Reason.STOPPED, group + " has stopped"));
-      return false;
+  private final class Call extends GroupAction {
+    private final Runnable action;
+    private final Consumer<RaftException> refused;
+    private final boolean mayTimeOut;
+
+    Call(Runnable action, Consumer<RaftException> refused, boolean mayTimeOut) {
+      this.action = action;
+      this.refused = refused;
+      this.mayTimeOut = mayTimeOut;
     }
-    action.run();
-    loop.markDirty(group);
-    return true;
+
+    @Override
+    protected void run() {
+      if (stopped) {
+        refuse();
+        return;
+      }
+      action.run();
+      loop.markDirty(group);
+      if (mayTimeOut) {
+        loop.markWaiting(group);
+      }
+    }
+
+    @Override
+    void refuse() {
+      refused.accept(new RaftException(Reason.STOPPED, group + " has stopped"));
+    }
   }
 
   /**

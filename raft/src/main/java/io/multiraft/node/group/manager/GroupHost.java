@@ -218,6 +218,8 @@ public final class GroupHost implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    manager.failAll("the node was closed");
+    loops.forEach(GroupEventLoop::refuseActionsWhenEnded);
     manager.closeLogs();
     nodes.close();
     peers.close();

@@ -119,18 +119,18 @@ final class GroupRegistry {
     changeInProgress.remove(groupId, claimed);
   }
 
-  /** The node has failed: ends pending and later changes. */
+  /** The node has failed or is closed: ends pending and later changes. */
   void fail(RaftException why) {
     List<CompletableFuture<Void>> pending;
     synchronized (this) {
-      failure = Optional.of(why);
+      failure = failure.or(() -> Optional.of(why));
       pending = List.copyOf(changeInProgress.values());
       changeInProgress.clear();
     }
     pending.forEach(change -> change.completeExceptionally(why));
   }
 
-  /** Why the node has failed; empty if it has not. */
+  /** Why the node has failed or that it is closed; empty while it runs. */
   Optional<RaftException> failure() {
     return failure;
   }

@@ -87,7 +87,9 @@ final class ReplicaRemover {
     ResultCode code = serverId.isPresent() ? ResultCode.REMOVED_MEMBER : ResultCode.REMOVED_GROUP;
     CompletableFuture<Void> quiet =
         group == null ? CompletableFuture.completedFuture(null) : group.lifecycle().stop(code);
-    return quiet.thenCompose(stopped -> writeTombstone(groupId, uid, serverId, group, buried));
+    return quiet
+        .thenCompose(stopped -> writeTombstone(groupId, uid, serverId, group, buried))
+        .applyToEither(buried, removed -> null); // on a closed node only the claim ends
   }
 
   private static CompletableFuture<Void> otherOwner(int groupId, String uid) {

@@ -3,6 +3,7 @@ package io.multiraft.node.group.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.multiraft.node.RaftException;
 import io.multiraft.node.log.Batch;
 import io.multiraft.node.log.MemberLog;
 import io.multiraft.node.log.record.LifecycleRecord;
@@ -25,6 +26,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -94,6 +96,20 @@ public class GroupEventLoopTest {
       loop.execute(other, others::countDown);
     }
     assertThat(others.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void refusesCallsThatTheEndedLoopCannotRun() throws Exception {
+    ReplicaExecutor executor = new ReplicaExecutor(new Member(), loop);
+    stop();
+    CompletableFuture<RaftException> queued = new CompletableFuture<>();
+    executor.call(() -> {}, queued::complete);
+    loop.refuseActionsWhenEnded();
+    assertThat(queued.get(60, TimeUnit.SECONDS).reason()).isEqualTo(RaftException.Reason.STOPPED);
+
+    CompletableFuture<RaftException> later = new CompletableFuture<>();
+    executor.execute(() -> {}, later::complete);
+    assertThat(later).isCompleted();
   }
 
   /** Keeps its inbox filled until all others have run. */
