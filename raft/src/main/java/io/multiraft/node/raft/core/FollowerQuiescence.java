@@ -3,6 +3,7 @@ package io.multiraft.node.raft.core;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.core.RaftMessage.QuiesceRequest;
 import io.multiraft.node.raft.core.RaftMessage.QuiesceResponse;
+import io.multiraft.node.raft.core.RaftMessage.WakeRequest;
 
 /**
  * Quiescence of a follower (wire protocol, section 12.4). It expects no heartbeats and assumes that
@@ -45,6 +46,21 @@ final class FollowerQuiescence {
     if (quiescent) {
       end();
       election.leaderPresumedAlive();
+    }
+  }
+
+  /**
+   * This member has no leader. There may be a quiescent one, which a learner cannot wake with a
+   * pre-vote.
+   */
+  void wakeVotersIfLearner() {
+    Configurations membership = state.membership();
+    int self = state.selfServerId();
+    boolean isLearner = membership.inForce().server(self).isPresent() && !membership.isVoter(self);
+    if (isLearner && state.config().quiesceAfterNanos() > 0 && !membership.hasNuRaftServer()) {
+      for (int voter : membership.voters()) {
+        state.send(voter, new WakeRequest(state.outbox().takeCorrelation(), state.term()));
+      }
     }
   }
 

@@ -399,7 +399,7 @@ final class Raft {
     }
   }
 
-  /** The sender no longer leads, or is no longer a member. */
+  /** The sender no longer leads, is stopping, or is a learner without a leader. */
   private void handleWake(int fromServerId, WakeRequest request) {
     if (leadership() == null
         && request.term() == state.term()

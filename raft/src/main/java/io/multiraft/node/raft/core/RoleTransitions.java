@@ -76,6 +76,7 @@ final class RoleTransitions {
   void electionTimeout() {
     becomeFollower(Role.NO_LEADER);
     if (!election.timedOut()) {
+      followerQuiescence.wakeVotersIfLearner();
       return;
     }
     state.become(Role.PRE_CANDIDATE, Role.NO_LEADER);

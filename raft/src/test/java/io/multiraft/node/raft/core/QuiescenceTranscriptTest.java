@@ -495,6 +495,20 @@ class QuiescenceTranscriptTest {
     assertThat(s.core(1).isQuiescent()).isTrue();
   }
 
+  /** The leader's process was paused, and has not noticed that its node was missed. */
+  @Test
+  void learnerWithoutLeaderWakesVoters() {
+    Scenario s = of(Scenario.voter(1), Scenario.server(2, 1, true));
+    s.elect(1);
+    s.pass(IDLE);
+    s.heartbeat(1);
+    assertThat(s.core(1).isQuiescent()).isTrue();
+    s.leaderGone(2);
+    s.timeout(2);
+    s.deliverAll();
+    assertThat(s.core(2).leaderServerId()).isEqualTo(1);
+  }
+
   @Test
   void groupWithNuRaftServerDoesNotQuiesce() {
     ServerConfig old = new ServerConfig(3, 0, "host:3", "", false, false, 1);
