@@ -38,6 +38,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class GroupManager {
   private static final Logger LOG = LoggerFactory.getLogger(GroupManager.class);
+  private static final int MAX_TRANSFERS_IN_FLIGHT = 512;
 
   private final NodeLog log;
   private final ReplicaContext context;
@@ -358,7 +359,7 @@ public final class GroupManager {
       admission.setDraining(on);
     }
     if (on) {
-      new Handover(registry).transferLeaderships();
+      newHandover(Integer.MAX_VALUE).transferLeaderships(); // one pass: nothing piles up
     }
   }
 
@@ -371,7 +372,11 @@ public final class GroupManager {
       admission.setDraining(true);
     }
     registry.running().forEach(Replica::refuseTransfers);
-    return new Handover(registry);
+    return newHandover(MAX_TRANSFERS_IN_FLIGHT);
+  }
+
+  private Handover newHandover(int maxInFlight) {
+    return new Handover(registry, loop, context.limits().raft(), maxInFlight);
   }
 
   /**
