@@ -70,10 +70,12 @@ class ManyHandoversTest {
   }
 
   @Test
-  void drainMovesAllLeaders() {
+  void drainMovesAllLeadersAndSpreadsThem() {
     groups.setDraining(true);
     idle(10);
     assertThat(groups.countLeaders()).isZero();
+    assertThat(nodes.nodes.get(2).groups().countLeaders()).isGreaterThan(GROUPS / 3);
+    assertThat(nodes.nodes.get(3).groups().countLeaders()).isGreaterThan(GROUPS / 3);
   }
 
   @Test

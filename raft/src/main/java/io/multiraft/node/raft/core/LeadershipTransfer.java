@@ -177,16 +177,24 @@ final class LeadershipTransfer {
     return bestFollowerExcept(Set.of());
   }
 
+  /** Picks one of equal followers at random, so that idle groups do not all move to one node. */
   private int bestFollowerExcept(Set<Integer> excluded) {
     int best = 0;
+    int equals = 0;
     for (ServerConfig server : state.membership().inForce().servers()) {
       int serverId = server.serverId();
-      if (serverId != state.selfServerId()
-          && !excluded.contains(serverId)
-          && mayLead(serverId)
-          && replication.isLive(serverId)
-          && (best == 0 || isBetter(serverId, best))) {
+      if (serverId == state.selfServerId()
+          || excluded.contains(serverId)
+          || !mayLead(serverId)
+          || !replication.isLive(serverId)) {
+        continue;
+      }
+      if (best == 0 || isBetter(serverId, best)) {
         best = serverId;
+        equals = 1;
+      } else if (!isBetter(best, serverId)) {
+        equals++;
+        best = state.random().nextInt(equals) == equals - 1 ? serverId : best;
       }
     }
     return best;
