@@ -16,6 +16,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.RaftException;
 import io.multiraft.node.kv.Changes;
+import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvException;
@@ -56,6 +57,10 @@ final class KeyQueue {
 
   GroupEndpoint group() {
     return group;
+  }
+
+  KeyRange keys() {
+    return KeyRange.ofPrefix(prefix);
   }
 
   /** Adds a key to the queue, or finds the key that the lease already has there. */
@@ -237,6 +242,7 @@ final class KeyQueue {
     StoreCondition condition =
         new StoreCondition(
             group.store(),
+            keys(),
             workers,
             new StoreCondition.Condition() {
               private Optional<ByteString> ahead = Optional.empty();

@@ -41,7 +41,8 @@ final class ObserveStream {
     this.queue = queue;
     this.client = client;
     this.leaders = leaders;
-    this.condition = new StoreCondition(queue.group().store(), workers, this::advance, this::fail);
+    this.condition =
+        new StoreCondition(queue.group().store(), queue.keys(), workers, this::advance, this::fail);
   }
 
   /** Must be called before the service method returns. */
@@ -89,7 +90,7 @@ final class ObserveStream {
   private long followOwner() throws KvException {
     Changes read;
     try {
-      read = queue.changes(nextRevision, MAX_READ_BYTES);
+      read = queue.changes(condition.nextRevision(nextRevision), MAX_READ_BYTES);
     } catch (KvException e) {
       if (e.error() == KvError.COMPACTED) {
         return LOOK_UP_OWNER;

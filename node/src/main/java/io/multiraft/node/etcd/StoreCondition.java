@@ -1,15 +1,17 @@
 package io.multiraft.node.etcd;
 
 import io.multiraft.node.etcd.transport.GrpcStatus;
+import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.kv.KvException;
+import io.multiraft.node.kv.StoreListeners;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Checks a condition on a store whenever the store changes, until it is met. Checks run on a
+ * Checks a condition on a store whenever some of its keys change, until it is met. Checks run on a
  * worker, one at a time; changes during a check cause one more.
  */
 final class StoreCondition implements KeyValueStateMachine.Listener {
@@ -19,7 +21,8 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
     boolean isMet() throws KvException;
   }
 
-  private final KeyValueStateMachine store;
+  private final StoreListeners.Subscription subscription;
+  private final KeyRange keys;
   private final Executor workers;
   private final Condition condition;
   private final Consumer<Throwable> onFailure;
@@ -32,10 +35,12 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
    */
   StoreCondition(
       KeyValueStateMachine store,
+      KeyRange keys,
       Executor workers,
       Condition condition,
       Consumer<Throwable> onFailure) {
-    this.store = store;
+    this.subscription = store.subscription(this);
+    this.keys = keys;
     this.workers = workers;
     this.condition = condition;
     this.onFailure = onFailure;
@@ -44,11 +49,17 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
   /** Checks the condition now and after each change, unless this is already closed. */
   void open() {
     opened = true;
-    store.addListener(this);
+    subscription.open();
+    subscription.add(keys);
     if (done) {
-      store.removeListener(this);
+      subscription.close();
     }
     advanced();
+  }
+
+  /** Returns the first revision from this one on in which the keys may have changed. */
+  long nextRevision(long unread) {
+    return subscription.nextRevision(unread);
   }
 
   /** Schedules a check. Ignored before {@link #open}, when the store may be too old. */
@@ -93,6 +104,6 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
   /** Stops checking. */
   void close() {
     done = true;
-    store.removeListener(this);
+    subscription.close();
   }
 }

@@ -8,7 +8,8 @@ import io.etcd.jetcd.api.WatchCreateRequest.FilterType;
 import io.multiraft.node.kv.Changes;
 import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
-import java.util.Optional;
+import io.multiraft.node.kv.RangeIndex;
+import io.multiraft.node.kv.StoreListeners;
 
 /** A watch: its filters and its position in the store's history. */
 final class Watch {
@@ -23,7 +24,6 @@ final class Watch {
 
   final long id;
   final long bytes;
-  final Optional<ByteString> singleKey;
   final KeyRange range;
   final boolean fragments;
   final boolean notifiesProgress;
@@ -37,14 +37,15 @@ final class Watch {
   /** Whether events were sent since the last progress notification. */
   boolean sentSinceProgress;
 
-  Watch(long id, WatchCreateRequest request, long nextRevision) {
+  /** Its range in the stream's subscription. */
+  RangeIndex.Entry<StoreListeners.Subscription> subscribed;
+
+  Watch(long id, WatchCreateRequest request) {
     this.id = id;
     this.bytes = bytes(request);
-    this.nextRevision = nextRevision;
     // unlike in reads, an empty key means the first possible key
-    ByteString key = request.getKey().isEmpty() ? ZERO : request.getKey();
-    this.range = KeyRange.of(key, request.getRangeEnd());
-    this.singleKey = request.getRangeEnd().isEmpty() ? Optional.of(key) : Optional.empty();
+    this.range =
+        KeyRange.of(request.getKey().isEmpty() ? ZERO : request.getKey(), request.getRangeEnd());
     this.fragments = hasFlag(request, FRAGMENT_FIELD);
     this.notifiesProgress = request.getProgressNotify();
     this.withPrevious = request.getPrevKv();
@@ -73,9 +74,12 @@ final class Watch {
 
   /** Whether the change must be sent. */
   boolean matches(KeyValue change) {
-    return change.getModRevision() >= nextRevision
-        && (Changes.isDeletion(change) ? deletes : puts)
-        && range.contains(change.getKey());
+    return wants(change) && range.contains(change.getKey());
+  }
+
+  /** The same for a change that is known to be in the range. */
+  boolean wants(KeyValue change) {
+    return change.getModRevision() >= nextRevision && (Changes.isDeletion(change) ? deletes : puts);
   }
 
   Event event(KeyValue change, KeyValueStateMachine store) {

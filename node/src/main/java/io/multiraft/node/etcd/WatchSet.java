@@ -1,37 +1,27 @@
 package io.multiraft.node.etcd;
 
-import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
+import io.multiraft.node.kv.RangeIndex;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Watches of a stream at the same position in the history, indexed by key. */
 final class WatchSet {
-  private final Map<ByteString, Set<Watch>> bySingleKey = new HashMap<>();
-  private final Set<Watch> byRange = new LinkedHashSet<>();
+  private final RangeIndex<Watch> index = new RangeIndex<>();
+  private final Map<Watch, RangeIndex.Entry<Watch>> entries = new HashMap<>();
 
   void add(Watch watch) {
-    if (watch.singleKey.isPresent()) {
-      bySingleKey
-          .computeIfAbsent(watch.singleKey.get(), ignored -> new LinkedHashSet<>())
-          .add(watch);
-    } else {
-      byRange.add(watch);
-    }
+    entries.put(watch, index.add(watch.range, watch));
   }
 
   void remove(Watch watch) {
-    byRange.remove(watch);
-    watch.singleKey.ifPresent(
-        key ->
-            bySingleKey.computeIfPresent(
-                key, (k, same) -> same.remove(watch) && same.isEmpty() ? null : same));
+    RangeIndex.Entry<Watch> entry = entries.remove(watch);
+    if (entry != null) {
+      index.remove(entry);
+    }
   }
 
   /**
@@ -48,22 +38,23 @@ final class WatchSet {
         return revision;
       }
       revision = change.getModRevision();
-      found += match(bySingleKey.getOrDefault(change.getKey(), Set.of()), change, matches);
-      found += match(byRange, change, matches);
+      found += match(change, matches);
     }
     return upTo;
   }
 
-  private static int match(
-      Collection<Watch> watches, KeyValue change, Map<Watch, List<KeyValue>> matches) {
-    int found = 0;
-    for (Watch watch : watches) {
-      if (watch.matches(change)) {
-        matches.computeIfAbsent(watch, ignored -> new ArrayList<>()).add(change);
-        found++;
-      }
-    }
-    return found;
+  private int match(KeyValue change, Map<Watch, List<KeyValue>> matches) {
+    int[] found = new int[1];
+    index.forEachAt(
+        change.getKey(),
+        watch -> {
+          if (watch.wants(change)) {
+            matches.computeIfAbsent(watch, ignored -> new ArrayList<>()).add(change);
+            found[0]++;
+          }
+          return true;
+        });
+    return found[0];
   }
 
   static Map<Watch, List<KeyValue>> newMatches() {

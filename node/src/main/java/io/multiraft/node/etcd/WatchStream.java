@@ -16,6 +16,8 @@ import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.kv.KvError;
 import io.multiraft.node.kv.KvException;
+import io.multiraft.node.kv.RangeIndex;
+import io.multiraft.node.kv.StoreListeners;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,7 +37,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * reads on whenever the client can receive more. So a slow client costs no memory, but its watches
  * may be cancelled by a compaction. As in etcd, synced watches share one position. Unsynced ones,
  * which started in the past or fell behind, have their own positions and catch up one after the
- * other.
+ * other. Writes to other keys do not wake the stream: its subscription skips them.
  *
  * <p>All work is done by {@link #run}, on a worker, never concurrently for the same stream. Only it
  * accesses the watches and writes to the client. Everything else just schedules it. The next client
@@ -46,6 +48,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
 
   private final GroupEndpoint group;
   private final KeyValueStateMachine store;
+  private final StoreListeners.Subscription subscription;
   private final WatchSender sender;
   private final ServerCallStreamObserver<WatchResponse> client;
   private final Executor workers;
@@ -69,7 +72,9 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
   private final Set<Watch> unsynced = new LinkedHashSet<>();
   private volatile long syncedNextRevision;
   private long lastId = -1;
-  private boolean progressRequested;
+
+  /** All keys, while a progress request waits for revisions that may change any; else null. */
+  private RangeIndex.Entry<StoreListeners.Subscription> progressKeys;
 
   /** The latest revision when progress was requested; the response must not report less. */
   private long progressFromRevision;
@@ -88,6 +93,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       Runnable onEnd) {
     this.group = group;
     this.store = group.store();
+    this.subscription = store.subscription(this);
     this.client = client;
     this.sender = new WatchSender(group, store, client);
     this.workers = workers;
@@ -105,7 +111,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     client.disableAutoRequest();
     client.setOnReadyHandler(this::scheduleRun);
     client.setOnCancelHandler(() -> end(Optional.empty()));
-    store.addListener(this);
+    subscription.open();
     try {
       group.restoredStore();
     } catch (RaftException e) {
@@ -201,6 +207,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     if (!client.isReady()) {
       return false; // onReady schedules the next run
     }
+    skipOtherKeys();
     WatchRequest request = requests.poll();
     if (request != null) {
       answer(request);
@@ -215,9 +222,22 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     return more && client.isReady();
   }
 
+  /** Returns whether there were revisions to skip. */
+  private boolean skipOtherKeys() {
+    long before = syncedNextRevision;
+    syncedNextRevision = subscription.nextRevision(before);
+    return syncedNextRevision > before;
+  }
+
+  private RangeIndex.Entry<StoreListeners.Subscription> subscribe(KeyRange keys) {
+    RangeIndex.Entry<StoreListeners.Subscription> added = subscription.add(keys);
+    skipOtherKeys();
+    return added;
+  }
+
   private void close(Optional<Status> status) {
     ended = true;
-    store.removeListener(this);
+    subscription.close();
     watches.values().forEach(watch -> memoryLimit.release(watch.bytes));
     watches.clear();
     watchCount = 0;
@@ -243,7 +263,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
         }
       }
       case PROGRESS_REQUEST -> {
-        progressRequested = true;
+        progressKeys = progressKeys == null ? subscribe(KeyRange.ALL) : progressKeys;
         progressFromRevision = store.newestClientRevision();
       }
       case REQUESTUNION_NOT_SET -> {
@@ -269,17 +289,18 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
           "etcdserver: no room for more watches: the calls and watches of this connection hold %d MiB"
               .formatted(RequestMemoryLimit.MAX_BYTES >> 20));
     } else {
+      Watch watch = new Watch(wanted == 0 ? freeId() : wanted, request);
+      watch.subscribed = subscribe(watch.range); // first: it may skip up to the latest revision
       // read first, so that it is never above the latest revision
       long compacted = store.compactedRevision();
       // includes the client's own writes, for which it expects no events
       long newest = store.newestClientRevision();
       long start = request.getStartRevision();
-      long next = start == 0 ? newest + 1 : start;
-      Watch watch = new Watch(wanted == 0 ? freeId() : wanted, request, next);
+      watch.nextRevision = start == 0 ? newest + 1 : start;
       watches.put(watch.id, watch);
       watchCount = watches.size();
       sender.created(watch.id, newest);
-      if (next < Math.max(syncedNextRevision, compacted)) {
+      if (watch.nextRevision < Math.max(syncedNextRevision, compacted)) {
         unsynced.add(watch);
       } else {
         synced.add(watch);
@@ -322,6 +343,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     watches.remove(watch.id);
     watchCount = watches.size();
     memoryLimit.release(watch.bytes);
+    subscription.remove(watch.subscribed);
     synced.remove(watch);
     unsynced.remove(watch);
   }
@@ -359,7 +381,9 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     try {
       read = store.nextChanges(syncedNextRevision, WatchSender.RESPONSE_BYTES);
     } catch (KvException e) {
-      markAllUnsynced();
+      if (!skipOtherKeys()) { // else only those may have been freed
+        markAllUnsynced();
+      }
       return true;
     }
     Map<Watch, List<KeyValue>> matches = WatchSet.newMatches();
@@ -377,7 +401,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
         unsynced.add(watch);
       }
     }
-    syncedNextRevision = upTo + 1;
+    syncedNextRevision = subscription.nextRevision(upTo + 1);
     return syncedNextRevision <= store.revision() || !unsynced.isEmpty();
   }
 
@@ -401,11 +425,12 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     if (!unsynced.isEmpty()) {
       return;
     }
-    if (progressRequested
+    if (progressKeys != null
         && syncedNextRevision > progressFromRevision
         && client.isReady()
         && watches.values().stream().allMatch(this::hasReachedStart)) {
-      progressRequested = false;
+      subscription.remove(progressKeys);
+      progressKeys = null;
       sender.progress(WatchSender.EVERY_WATCH, syncedNextRevision - 1);
     }
     if (progressDue.getAndSet(false)) {

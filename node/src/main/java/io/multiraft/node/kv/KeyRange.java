@@ -16,6 +16,9 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
 
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
+  /** All keys. */
+  public static final KeyRange ALL = new KeyRange(ByteString.EMPTY, Optional.empty());
+
   /** Supports etcd's three forms: one key, [key, rangeEnd), and all keys from key on for "\0". */
   public static KeyRange of(ByteString key, ByteString rangeEnd) {
     if (rangeEnd.isEmpty()) {
@@ -25,7 +28,7 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
   }
 
   /** The keys that begin with a prefix. */
-  static KeyRange ofPrefix(ByteString prefix) {
+  public static KeyRange ofPrefix(ByteString prefix) {
     for (int last = prefix.size() - 1; last >= 0; last--) {
       byte next = (byte) (prefix.byteAt(last) + 1);
       if (next != 0) {

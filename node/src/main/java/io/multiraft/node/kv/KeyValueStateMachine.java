@@ -19,8 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -31,7 +29,7 @@ import java.util.function.LongSupplier;
 public final class KeyValueStateMachine implements StateMachine, DescribedState, StateImporter {
   /** Notifies a watch. Called by the thread that applies, so it must not block. */
   public interface Listener {
-    /** There is a newer revision, or the whole state was replaced: read the changes. */
+    /** Keys of its subscription may have changed, or the state was replaced: read the changes. */
     void advanced();
 
     /** No more commands are applied. May be called more than once. */
@@ -65,14 +63,14 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   private final LeaseHolders leaseHolders;
   private final LongSupplier nanoClock;
   private volatile long leasesSinceTerm;
-  private final Set<Listener> listeners = ConcurrentHashMap.newKeySet();
-  private volatile boolean closed;
 
   /** The newest revision that a client has seen, applied here or not. Not replicated. */
   private final AtomicLong revisionSeenByClients = new AtomicLong();
 
   /** Replaced by {@link #restore}, so a read must take it only once. */
   private volatile RevisionStore store = new RevisionStore();
+
+  private final StoreListeners listeners = new StoreListeners(store.revision());
 
   private volatile Map<String, Object> standing = describe(Quota.DEFAULT, 0, ClientList.NONE);
   private Quota shownQuota = Quota.DEFAULT;
@@ -314,47 +312,32 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
     return lease.remainingSeconds(nanoClock.getAsLong());
   }
 
-  /** Adds a listener. If this is closed already, the listener is told immediately. */
-  public void addListener(Listener listener) {
-    listeners.add(listener);
-    if (closed) {
-      listener.closed();
-    }
-  }
-
-  /** Removes a listener, which may still receive a concurrent notification. */
-  public void removeListener(Listener listener) {
-    listeners.remove(listener);
+  /** Returns a new subscription for a listener, which has to open it. Any thread. */
+  public StoreListeners.Subscription subscription(Listener listener) {
+    return listeners.subscription(listener);
   }
 
   /** How many watches clients have here. Any thread. */
   public int watches() {
-    int watches = 0;
-    for (Listener listener : listeners) {
-      watches += listener.watches();
-    }
-    return watches;
+    return listeners.watches();
   }
 
   @Override
   public boolean isWatched() {
-    return !listeners.isEmpty();
+    return listeners.size() > 0;
   }
 
   @Override
   public List<byte[]> apply(List<CommittedEntry> batch) {
     RevisionStore written = store;
-    long before = written.revision();
     List<byte[]> results = new ArrayList<>(batch.size());
     for (CommittedEntry entry : batch) {
       results.add(apply(written, entry));
     }
+    listeners.changed(written); // before the changes are freed
     written.freeCompacted(); // versions that an open snapshot had pinned
-    written.freeChanges(this::nextRevisionOfListeners);
+    written.freeChanges(listeners::neededRevision);
     updateStanding(written);
-    if (written.revision() != before) {
-      listeners.forEach(Listener::advanced);
-    }
     return results;
   }
 
@@ -376,10 +359,6 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
       }
     }
     return true;
-  }
-
-  private long nextRevisionOfListeners() {
-    return listeners.stream().mapToLong(Listener::nextRevision).min().orElse(Long.MAX_VALUE);
   }
 
   private byte[] apply(RevisionStore written, CommittedEntry entry) {
@@ -440,7 +419,7 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
     leasesSinceTerm = 0;
     updateLeaseHolders(restored);
     updateStanding(restored);
-    listeners.forEach(Listener::advanced);
+    listeners.replaced(restored.revision());
   }
 
   /** A group may begin with a snapshot or database file of etcd. */
@@ -456,8 +435,7 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
 
   @Override
   public void close() {
-    closed = true;
     leaseHolders.remove(groupId, this);
-    listeners.forEach(Listener::closed);
+    listeners.close();
   }
 }

@@ -122,6 +122,20 @@ class ObserveStreamTest {
     assertThat(seen).containsExactly("a", "c");
   }
 
+  @Test
+  void sleepsThroughOtherKeysAndTheirCompaction() {
+    put("throne/1", "a");
+    observe();
+    compact();
+    compact();
+    assertThat(tasks).isEmpty();
+
+    put("throne/1", "b");
+    put("throne/1", "c");
+    runWorkers();
+    assertThat(seen).containsExactly("a", "b", "c");
+  }
+
   private void compact() {
     put("other", "y");
     apply(

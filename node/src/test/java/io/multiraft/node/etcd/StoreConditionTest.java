@@ -2,6 +2,7 @@ package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +11,8 @@ class StoreConditionTest {
   @Test
   void doesNotListenIfClosedBeforeOpen() {
     KeyValueStateMachine store = new KeyValueStateMachine();
-    StoreCondition condition = new StoreCondition(store, Runnable::run, () -> false, failure -> {});
+    StoreCondition condition =
+        new StoreCondition(store, KeyRange.ALL, Runnable::run, () -> false, failure -> {});
     condition.close();
     condition.open();
     assertThat(store.isWatched()).isFalse();
@@ -22,7 +24,11 @@ class StoreConditionTest {
     int[] looks = new int[1];
     StoreCondition condition =
         new StoreCondition(
-            new KeyValueStateMachine(), Runnable::run, () -> ++looks[0] > 1, failure -> {});
+            new KeyValueStateMachine(),
+            KeyRange.ALL,
+            Runnable::run,
+            () -> ++looks[0] > 1,
+            failure -> {});
     condition.advanced();
     assertThat(looks[0]).isZero();
     condition.open();

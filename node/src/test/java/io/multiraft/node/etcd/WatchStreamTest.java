@@ -1,10 +1,12 @@
 package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.WatchCancelRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
@@ -126,6 +128,67 @@ class WatchStreamTest {
     assertThat(answers.get(1).getEventsList())
         .extracting(event -> event.getKv().getModRevision())
         .containsExactly(2L, 3L);
+  }
+
+  @Test
+  void writesToOtherKeysDoNotWakeStream() {
+    WatchStream stream = open(new TestObserver<>(answers::add), ByteString.copyFromUtf8("other"));
+    stream.onNext(progressRequest());
+    take(10);
+    applyTogetherWithItsCompaction();
+    assertThat(tasks).isEmpty();
+    assertThatThrownBy(() -> group.store.nextChanges(2, 100)).hasMessageContaining("compacted");
+
+    answers.clear();
+    stream.onNext(progressRequest());
+    take(10);
+    assertThat(answers).hasSize(1);
+    assertThat(progress().getHeader().getRevision()).isEqualTo(3);
+  }
+
+  @Test
+  void cancelledWatchDoesNotWakeStream() {
+    WatchStream stream = open(new TestObserver<>(answers::add), KEY);
+    stream.onNext(
+        WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.newBuilder()).build());
+    take(10);
+    put();
+    assertThat(tasks).isEmpty();
+  }
+
+  /** A follower has answered a forwarded write to another key, which it applies later. */
+  @Test
+  void progressWaitsForWriteToOtherKey() {
+    WatchStream stream = open(new TestObserver<>(answers::add), ByteString.copyFromUtf8("other"));
+    group.store.noteSeenByClient(2);
+    stream.onNext(progressRequest());
+    take(10);
+    assertThat(answers).hasSize(1);
+    put();
+    take(10);
+    assertThat(progress().getHeader().getRevision()).isEqualTo(2);
+  }
+
+  @Test
+  void compactionOfOtherKeysDuringRunCancelsNothing() {
+    TestObserver<WatchResponse> client =
+        new TestObserver<>(
+            answer -> {
+              answers.add(answer);
+              applyTogetherWithItsCompaction();
+            });
+    open(client, ByteString.copyFromUtf8("other"));
+    assertThat(answers).hasSize(1).noneMatch(WatchResponse::getCanceled);
+  }
+
+  @Test
+  void sendsChangesOfRestoredSnapshot() throws Exception {
+    group.lag();
+    open(new TestObserver<>(answers::add), KEY);
+    put();
+    group.catchUp();
+    take(10);
+    assertThat(answers.get(1).getEvents(0).getKv().getModRevision()).isEqualTo(2);
   }
 
   @Test

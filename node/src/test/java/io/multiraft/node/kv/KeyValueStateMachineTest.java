@@ -230,7 +230,7 @@ class KeyValueStateMachineTest {
   @Test
   void keepsCompactedChangesForListeners() throws Exception {
     AtomicLong next = new AtomicLong(2);
-    machine.addListener(new SlowListener(next::get));
+    new SlowListener(next::get).listenTo(machine);
     put("a", "1");
     put("a", "2");
     compact(3);

@@ -80,7 +80,7 @@ class StoreSnapshotTest {
 
   /** Changes that a slow watch still has to read are not part of the state. */
   private static void readSlowly(KeyValueStateMachine machine) {
-    machine.addListener(new SlowListener(() -> machine.revision() / 2));
+    new SlowListener(() -> machine.revision() / 2).listenTo(machine);
   }
 
   @Test

@@ -1,0 +1,196 @@
+package io.multiraft.node.kv;
+
+import io.etcd.jetcd.api.KeyValue;
+import io.multiraft.node.kv.KeyValueStateMachine.Listener;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The listeners of a store, indexed by the keys that concern them, so that a write wakes only
+ * those. Any thread; positions and the index are guarded by this object's monitor.
+ */
+public final class StoreListeners {
+  /**
+   * Waking a listener costs about as much as this many steps in the index. After a large batch, all
+   * are woken instead, so that they do the rest of the search on their own threads.
+   */
+  private static final int STEPS_PER_WAKE = 8;
+
+  /** The keys that concern a listener, at first none, and how far it has read their changes. */
+  public final class Subscription implements AutoCloseable {
+    private final Listener listener;
+    private final Set<RangeIndex.Entry<Subscription>> ranges = new HashSet<>();
+    private long nextRevision;
+
+    /** No later revision up to the searched one concerns the listener. */
+    private long lastRevision = -1;
+
+    private Subscription(Listener listener) {
+      this.listener = listener;
+    }
+
+    /** Starts notifications. If the store is closed already, the listener is told immediately. */
+    public void open() {
+      all.add(this);
+      if (closed) {
+        listener.closed();
+      }
+    }
+
+    /**
+     * Adds keys, after {@link #open}. Their changes count from what {@link #nextRevision} returns
+     * after this.
+     */
+    public RangeIndex.Entry<Subscription> add(KeyRange keys) {
+      synchronized (StoreListeners.this) {
+        skipTo(searchedRevision + 1);
+        lastRevision = searchedRevision; // the unread ones were not searched for these keys
+        RangeIndex.Entry<Subscription> entry = index.add(keys, this);
+        ranges.add(entry);
+        return entry;
+      }
+    }
+
+    /** Removes keys that were added. */
+    public void remove(RangeIndex.Entry<Subscription> keys) {
+      synchronized (StoreListeners.this) {
+        ranges.remove(keys);
+        index.remove(keys);
+      }
+    }
+
+    /**
+     * Returns the first revision that the listener has to read, at most the newest one plus one.
+     *
+     * @param unread the listener has read everything before this revision
+     */
+    public long nextRevision(long unread) {
+      synchronized (StoreListeners.this) {
+        nextRevision = Math.max(nextRevision, unread);
+        skipTo(searchedRevision + 1);
+        return nextRevision;
+      }
+    }
+
+    /** Moves on, unless a change that concerns the listener is unread. */
+    private void skipTo(long revision) {
+      if (lastRevision < nextRevision) {
+        nextRevision = Math.max(nextRevision, revision);
+      }
+    }
+
+    private long neededRevision() {
+      long unread = listener.nextRevision();
+      return unread == Long.MAX_VALUE ? unread : nextRevision(unread);
+    }
+
+    /** The listener may still receive a concurrent notification. */
+    @Override
+    public void close() {
+      all.remove(this);
+      List<RangeIndex.Entry<Subscription>> left;
+      synchronized (StoreListeners.this) {
+        left = List.copyOf(ranges);
+      }
+      left.forEach(this::remove); // one by one, so that the writer does not wait for all
+    }
+  }
+
+  /** Finds the listeners that the changes after the searched revision concern. */
+  private final class Search {
+    private final List<Listener> found = new ArrayList<>();
+    private long stepsLeft = (long) STEPS_PER_WAKE * all.size();
+
+    /** Returns whether to go on with the next change. */
+    boolean lookUp(KeyValue change, long newest) {
+      long revision = change.getModRevision();
+      boolean goesOn =
+          stepsLeft-- > 0
+              && index.forEachAt(
+                  change.getKey(),
+                  subscription -> {
+                    mark(subscription, revision, revision);
+                    return stepsLeft-- > 0;
+                  });
+      if (!goesOn) {
+        markAll(revision, newest);
+      }
+      return goesOn;
+    }
+
+    void markAll(long from, long to) {
+      all.forEach(subscription -> mark(subscription, from, to));
+    }
+
+    private void mark(Subscription subscription, long from, long to) {
+      if (subscription.lastRevision <= searchedRevision) {
+        found.add(subscription.listener);
+      }
+      subscription.skipTo(from);
+      subscription.lastRevision = to;
+    }
+  }
+
+  private final Set<Subscription> all = ConcurrentHashMap.newKeySet();
+  private final RangeIndex<Subscription> index = new RangeIndex<>();
+
+  /** Listeners were told of the changes up to here. */
+  private long searchedRevision;
+
+  private volatile boolean closed;
+
+  StoreListeners(long revision) {
+    searchedRevision = revision;
+  }
+
+  Subscription subscription(Listener listener) {
+    return new Subscription(listener);
+  }
+
+  /** Tells listeners of the changes since the last call, which the store must still have. */
+  void changed(RevisionStore store) {
+    long newest = store.revision();
+    Search search;
+    synchronized (this) {
+      if (all.isEmpty() || newest == searchedRevision) {
+        searchedRevision = newest;
+        return;
+      }
+      search = new Search();
+      store.forEachChange(searchedRevision + 1, newest, change -> search.lookUp(change, newest));
+      searchedRevision = newest;
+    }
+    search.found.forEach(Listener::advanced);
+  }
+
+  /** Tells all listeners that the state was replaced by that of this revision. */
+  void replaced(long revision) {
+    synchronized (this) {
+      new Search().markAll(searchedRevision + 1, revision);
+      searchedRevision = revision;
+    }
+    all.forEach(subscription -> subscription.listener.advanced());
+  }
+
+  /** The oldest revision whose changes a compaction must keep. */
+  long neededRevision() {
+    return all.stream().mapToLong(Subscription::neededRevision).min().orElse(Long.MAX_VALUE);
+  }
+
+  int size() {
+    return all.size();
+  }
+
+  /** How many watches of clients the listeners serve. */
+  int watches() {
+    return all.stream().mapToInt(one -> one.listener.watches()).sum();
+  }
+
+  void close() {
+    closed = true;
+    all.forEach(subscription -> subscription.listener.closed());
+  }
+}
