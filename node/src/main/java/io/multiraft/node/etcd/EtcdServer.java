@@ -1,8 +1,10 @@
 package io.multiraft.node.etcd;
 
+import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -170,7 +172,14 @@ public final class EtcdServer implements AutoCloseable {
         List.of(
             services.direct(
                 KVGrpc.getRangeMethod(), RangeRequest.parser(), KvService::isOneKey, kv::range),
-            services.direct(KVGrpc.getPutMethod(), PutRequest.parser(), put -> true, kv::put));
+            services.direct(KVGrpc.getPutMethod(), PutRequest.parser(), put -> true, kv::put),
+            services.direct(
+                KVGrpc.getTxnMethod(), TxnRequest.parser(), KvService::isOneKey, kv::txn),
+            services.direct(
+                KVGrpc.getDeleteRangeMethod(),
+                DeleteRangeRequest.parser(),
+                KvService::isOneKey,
+                kv::deleteRange));
     server =
         services
             .addTo(NettyServerBuilder.forAddress(address))

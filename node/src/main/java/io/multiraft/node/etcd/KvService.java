@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
@@ -20,6 +21,7 @@ import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvException;
 import io.multiraft.node.kv.KvRequests;
 import io.multiraft.node.kv.KvResult;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
@@ -57,6 +59,28 @@ public final class KvService extends KVGrpc.KVImplBase {
 
   static boolean isOneKey(RangeRequest request) {
     return request.getRangeEnd().isEmpty();
+  }
+
+  static boolean isOneKey(DeleteRangeRequest request) {
+    return request.getRangeEnd().isEmpty();
+  }
+
+  /** Whether it answers with one key at most, as the transactions of a kube-apiserver do. */
+  static boolean isOneKey(TxnRequest request) {
+    return isOneKey(request.getSuccessList()) && isOneKey(request.getFailureList());
+  }
+
+  private static boolean isOneKey(List<RequestOp> branch) {
+    if (branch.size() != 1) {
+      return branch.isEmpty();
+    }
+    RequestOp op = branch.get(0);
+    return switch (op.getRequestCase()) {
+      case REQUEST_PUT -> true;
+      case REQUEST_RANGE -> isOneKey(op.getRequestRange());
+      case REQUEST_DELETE_RANGE -> isOneKey(op.getRequestDeleteRange());
+      case REQUEST_TXN, REQUEST_NOT_SET -> false;
+    };
   }
 
   /**

@@ -51,12 +51,6 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   /** Incremented when {@link StateHash} or the result of a command changes. */
   private static final int COMPARISON_FORMAT = 4;
 
-  /** The largest command that counts as quick. */
-  private static final int MAX_QUICK_BYTES = 16 << 10;
-
-  /** The most that a quick batch may replace. */
-  private static final int MAX_QUICKLY_REPLACED_BYTES = 256 << 10;
-
   private static final int MAX_QUICKLY_NOTIFIED = 64;
 
   private final int groupId;
@@ -341,24 +335,12 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
     return results;
   }
 
-  /**
-   * Whether these are small puts without anything to free or many watches to notify. A put also
-   * hashes the value that it replaces, and may return it, so that must not be large either. Other
-   * commands may read or change any number of keys.
-   */
+  /** Whether these are {@link QuickCommands}, without anything to free or many to notify. */
   @Override
   public boolean isQuick(List<CommittedEntry> batch) {
-    if (store.hasVersionsToFree()
-        || listeners.size() > MAX_QUICKLY_NOTIFIED
-        || batch.size() * store.largestVersionBytes() > MAX_QUICKLY_REPLACED_BYTES) {
-      return false;
-    }
-    for (CommittedEntry entry : batch) {
-      if (entry.payload().length > MAX_QUICK_BYTES || !KvCommand.isPut(entry.payload())) {
-        return false;
-      }
-    }
-    return true;
+    return !store.hasVersionsToFree()
+        && listeners.size() <= MAX_QUICKLY_NOTIFIED
+        && QuickCommands.isQuick(store, batch);
   }
 
   private byte[] apply(RevisionStore written, CommittedEntry entry) {

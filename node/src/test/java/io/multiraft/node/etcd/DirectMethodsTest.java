@@ -5,8 +5,15 @@ import static io.multiraft.node.etcd.transport.Http2Client.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
+import io.etcd.jetcd.api.TxnResponse;
 import io.multiraft.node.etcd.transport.Http2Client;
 import io.multiraft.node.etcd.transport.Http2Client.Response;
 import java.util.Optional;
@@ -17,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Which calls {@link EtcdServer} serves directly, and that they pass its checks. */
 class DirectMethodsTest {
   private static final ByteString KEY = ByteString.copyFromUtf8("key");
+  private static final ByteString END = ByteString.copyFromUtf8("z");
   private static final byte[] PUT =
       framed(PutRequest.newBuilder().setKey(KEY).setValue(KEY).build().toByteArray());
   private static final RangeRequest GET = RangeRequest.newBuilder().setKey(KEY).build();
@@ -24,6 +32,7 @@ class DirectMethodsTest {
   private final InMemoryGroup other = new InMemoryGroup(2, "other");
   private EtcdPort port;
   private Http2Client client;
+  private int lastStreamId = -1;
 
   @BeforeEach
   void start() throws Exception {
@@ -46,13 +55,56 @@ class DirectMethodsTest {
   void putsAndGetsOfOneKeyAreDirect() throws Exception {
     Response put = client.call(1, request("Put"), PUT).response(1);
     Response get = client.call(3, request("Range"), framed(GET.toByteArray())).response(3);
-    RangeRequest all = GET.toBuilder().setRangeEnd(ByteString.copyFromUtf8("z")).build();
+    RangeRequest all = GET.toBuilder().setRangeEnd(END).build();
     Response range = client.call(5, request("Range"), framed(all.toByteArray())).response(5);
 
     assertThat(isDirect(put)).isTrue();
     assertThat(isDirect(get)).isTrue();
     assertThat(isDirect(range)).isFalse();
     assertThat(get.data()).containsSequence(KEY.toByteArray()).isEqualTo(range.data());
+  }
+
+  @Test
+  void transactionsAndDeletesOfOneKeyAreDirect() throws Exception {
+    RequestOp put =
+        RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(KEY)).build();
+    RequestOp get = RequestOp.newBuilder().setRequestRange(GET).build();
+    RequestOp all =
+        RequestOp.newBuilder().setRequestRange(GET.toBuilder().setRangeEnd(END)).build();
+    TxnRequest create =
+        TxnRequest.newBuilder()
+            .addCompare(Compare.newBuilder().setKey(KEY))
+            .addSuccess(put)
+            .addFailure(get)
+            .build();
+    DeleteRangeRequest delete = DeleteRangeRequest.newBuilder().setKey(KEY).build();
+
+    assertThat(TxnResponse.parseFrom(message(call("Txn", create))).getSucceeded()).isTrue();
+    Response found = call("Txn", create);
+    Response indirect = call("Txn", create.toBuilder().setFailure(0, all).build());
+    assertThat(isDirect(found)).isTrue();
+    assertThat(isDirect(indirect)).isFalse();
+    assertThat(found.data()).containsSequence(KEY.toByteArray()).isEqualTo(indirect.data());
+    assertThat(isDirect(call("Txn", create.toBuilder().addFailure(get).build()))).isFalse();
+    assertThat(call("Txn", TxnRequest.newBuilder().addSuccess(get).build()).data())
+        .containsSequence(KEY.toByteArray());
+
+    Response deleted = call("DeleteRange", delete);
+    assertThat(isDirect(deleted)).isTrue();
+    assertThat(DeleteRangeResponse.parseFrom(message(deleted)).getDeleted()).isOne();
+    assertThat(isDirect(call("DeleteRange", delete.toBuilder().setRangeEnd(END).build())))
+        .isFalse();
+  }
+
+  private Response call(String method, MessageLite message) throws Exception {
+    lastStreamId += 2;
+    return client
+        .call(lastStreamId, request(method), framed(message.toByteArray()))
+        .response(lastStreamId);
+  }
+
+  private static ByteString message(Response response) {
+    return ByteString.copyFrom(response.data()).substring(1 + Integer.BYTES);
   }
 
   @Test

@@ -13,6 +13,8 @@ import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
@@ -27,6 +29,7 @@ import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.StateMachine;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -249,7 +252,7 @@ class KeyValueStateMachineTest {
 
   /** Everything else on an event loop waits for a quick batch. */
   @Test
-  void onlySmallPutsAreQuick() {
+  void putsAreQuickIfSmall() {
     KvCommand put = new KvCommand.Put(PutRequest.newBuilder().setKey(bytes("a")).build());
     ByteString large = ByteString.copyFrom(new byte[20_000]);
     assertThat(isQuick(put, put)).isTrue();
@@ -270,8 +273,56 @@ class KeyValueStateMachineTest {
     put("b", "frees them");
     assertThat(isQuick(put)).isTrue();
     put("c", "large".repeat(40_000));
-    assertThat(isQuick(put)).isTrue();
-    assertThat(isQuick(put, put)).as("may replace two large values").isFalse();
+    KvCommand replace = new KvCommand.Put(PutRequest.newBuilder().setKey(bytes("c")).build());
+    assertThat(isQuick(put, replace)).isTrue();
+    assertThat(isQuick(replace, replace)).as("may replace two large values").isFalse();
+  }
+
+  private static KvCommand txnOf(RequestOp.Builder failure) {
+    return new KvCommand.Txn(
+        TxnRequest.newBuilder().addSuccess(putOp("a", "1")).addFailure(failure).build());
+  }
+
+  private static KvCommand txnOf(RangeRequest.Builder failure) {
+    return txnOf(RequestOp.newBuilder().setRequestRange(failure.setKey(bytes("a"))));
+  }
+
+  @Test
+  void fewCommandsForSingleKeysAreQuick() {
+    KvCommand txn = txnOf(RangeRequest.newBuilder());
+    DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(bytes("a"));
+    Compare range = Compare.newBuilder().setKey(bytes("a")).setRangeEnd(bytes("z")).build();
+
+    assertThat(isQuick(txn, new KvCommand.AsUser("u", new KvCommand.DeleteRange(delete.build()))))
+        .isTrue();
+    assertThat(isQuick(Collections.nCopies(9, txn).toArray(KvCommand[]::new))).isFalse();
+    assertThat(
+            List.of(
+                txnOf(RangeRequest.newBuilder().setRangeEnd(bytes("z"))),
+                txnOf(RangeRequest.newBuilder().setRevision(1)),
+                txnOf(RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder())),
+                txnOf(RequestOp.newBuilder().setRequestDeleteRange(delete.setRangeEnd(bytes("z")))),
+                new KvCommand.DeleteRange(delete.build()),
+                new KvCommand.Txn(TxnRequest.newBuilder().addCompare(range).build()),
+                new KvCommand.LeaseKeepAlive(Collections.nCopies(33, 1L))))
+        .noneMatch(this::isQuick);
+    put("a", "large".repeat(60_000));
+    assertThat(isQuick(txn)).isFalse();
+  }
+
+  @Test
+  void putOfUserIsNotQuickIfItsLeaseHasManyKeys() {
+    PutRequest.Builder put = PutRequest.newBuilder().setKey(bytes("a")).setLease(1);
+    KvCommand grant =
+        new KvCommand.LeaseGrant(LeaseGrantRequest.newBuilder().setID(1).setTTL(60).build());
+    KvCommand ofUser = new KvCommand.AsUser("u", new KvCommand.Put(put.build()));
+    assertThat(isQuick(grant, ofUser, new KvCommand.LeaseKeepAlive(List.of(1L)))).isTrue();
+
+    apply(grant, LeaseGrantResponse.newBuilder());
+    for (int key = 0; key < 32; key++) {
+      apply(new KvCommand.Put(put.setKey(bytes("k" + key)).build()), PutResponse.newBuilder());
+    }
+    assertThat(isQuick(ofUser)).isFalse();
   }
 
   @Test
