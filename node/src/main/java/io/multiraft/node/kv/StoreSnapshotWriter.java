@@ -2,7 +2,6 @@ package io.multiraft.node.kv;
 
 import com.google.protobuf.CodedOutputStream;
 import io.etcd.jetcd.api.KeyValue;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -46,6 +45,8 @@ final class StoreSnapshotWriter {
   /** Key and value of the largest request, with the overhead of protobuf. */
   static final int MAX_RECORD_BYTES = KvRequests.MAX_REQUEST_BYTES + 1024;
 
+  private static final int BUFFER_BYTES = 16 << 10;
+
   /** The replicated part of a lease. */
   record LeaseRecord(long id, long ttlSeconds, long renewedIndex) {
     static LeaseRecord of(Lease lease) {
@@ -53,38 +54,40 @@ final class StoreSnapshotWriter {
     }
   }
 
+  private final OutputStream out;
   private final CRC32C checksum = new CRC32C();
-  private final DataOutputStream data;
+  private final CodedOutputStream data;
   private long records;
 
   StoreSnapshotWriter(OutputStream out) {
-    data = new DataOutputStream(new CheckedOutputStream(out, checksum));
+    this.out = out;
+    data = CodedOutputStream.newInstance(new CheckedOutputStream(out, checksum), BUFFER_BYTES);
   }
 
   /** Writes format 1 if authentication was never used, so that older releases can read it. */
   void begin(long revision, long compactedRevision, AuthState auth) throws IOException {
-    data.writeInt(auth.isUnused() ? FORMAT : FORMAT_2);
-    data.writeLong(revision);
-    data.writeLong(compactedRevision);
+    writeInt(auth.isUnused() ? FORMAT : FORMAT_2);
+    writeLong(revision);
+    writeLong(compactedRevision);
     if (!auth.isUnused()) {
       byte[] encoded = AuthRecord.encode(auth);
-      data.writeInt(encoded.length);
-      data.write(encoded);
+      writeInt(encoded.length);
+      data.writeRawBytes(encoded);
     }
   }
 
   void quota(Quota quota) throws IOException {
-    data.writeByte(QUOTA);
-    data.writeLong(quota.maxBytes());
-    data.writeBoolean(quota.exceeded());
+    data.write(QUOTA);
+    writeLong(quota.maxBytes());
+    data.writeBoolNoTag(quota.exceeded());
     records++;
   }
 
   void lease(LeaseRecord lease) throws IOException {
-    data.writeByte(LEASE);
-    data.writeLong(lease.id());
-    data.writeLong(lease.ttlSeconds());
-    data.writeLong(lease.renewedIndex());
+    data.write(LEASE);
+    writeLong(lease.id());
+    writeLong(lease.ttlSeconds());
+    writeLong(lease.renewedIndex());
     records++;
   }
 
@@ -98,12 +101,9 @@ final class StoreSnapshotWriter {
 
   private void keyValue(byte type, KeyValue kv) {
     try {
-      data.writeByte(type);
-      int size = kv.getSerializedSize();
-      data.writeInt(size);
-      CodedOutputStream coded = CodedOutputStream.newInstance(data, Math.min(size, 4096));
-      kv.writeTo(coded);
-      coded.flush();
+      data.write(type);
+      writeInt(kv.getSerializedSize());
+      kv.writeTo(data);
       records++;
     } catch (IOException e) {
       throw new UncheckedIOException(e); // passes through the visitors of the store
@@ -111,9 +111,19 @@ final class StoreSnapshotWriter {
   }
 
   void end() throws IOException {
-    data.writeByte(END);
-    data.writeLong(records);
-    data.writeInt((int) checksum.getValue());
+    data.write(END);
+    writeLong(records);
+    data.flush(); // into the checksum
+    writeInt((int) checksum.getValue());
     data.flush();
+    out.flush();
+  }
+
+  private void writeInt(int value) throws IOException {
+    data.writeFixed32NoTag(Integer.reverseBytes(value)); // protobuf's are little-endian
+  }
+
+  private void writeLong(long value) throws IOException {
+    data.writeFixed64NoTag(Long.reverseBytes(value));
   }
 }
