@@ -3,7 +3,6 @@ package io.multiraft.node.kv;
 import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KeyValue;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Evaluates the compares of a transaction. */
@@ -18,8 +17,7 @@ final class Compares {
 
   /** Whether every key in the range of the compare satisfies it at this revision. */
   static boolean holds(RevisionStore store, Compare compare, long revision) {
-    List<KeyValue> kvs = new ArrayList<>();
-    store.forEach(KeyRange.of(compare.getKey(), compare.getRangeEnd()), revision, kvs::add);
+    List<KeyValue> kvs = store.getAll(compare.getKey(), compare.getRangeEnd(), revision);
     if (kvs.isEmpty()) {
       // a missing key has no value, not even an empty one
       return compare.getTarget() != Compare.CompareTarget.VALUE && holds(compare, ABSENT);

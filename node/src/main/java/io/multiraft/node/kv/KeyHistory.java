@@ -21,6 +21,9 @@ final class KeyHistory {
   private final ByteString key;
   private volatile Versions versions = new Versions(new KeyValue[1], 0);
 
+  /** The key exists at all revisions from this one on; the largest number if it is deleted. */
+  private volatile long existsSince = Long.MAX_VALUE;
+
   KeyHistory(ByteString key) {
     this.key = key;
   }
@@ -45,6 +48,11 @@ final class KeyHistory {
     return seen.array[index];
   }
 
+  /** Whether the key existed at this revision. Mostly that takes no look at its versions. */
+  boolean existsAt(long revision) {
+    return existsSince <= revision || at(revision) != null;
+  }
+
   /** Whether there is a version or deletion between two revisions, both included. */
   boolean changedBetween(long from, long to) {
     Versions seen = versions;
@@ -60,6 +68,7 @@ final class KeyHistory {
     }
     array[old.size] = version;
     versions = new Versions(array, old.size + 1);
+    existsSince = isDeletion(version) ? Long.MAX_VALUE : version.getCreateRevision();
   }
 
   /**

@@ -34,8 +34,13 @@ final class KeyIndex {
     return histories.size();
   }
 
-  /** A view of the histories in a range. */
-  Collection<KeyHistory> in(KeyRange range) {
+  /** The history of one key, or a view of those in a range; see {@link KeyRange#of}. */
+  Collection<KeyHistory> in(ByteString key, ByteString rangeEnd) {
+    if (rangeEnd.isEmpty()) {
+      KeyHistory only = find(key);
+      return only == null ? List.of() : List.of(only);
+    }
+    KeyRange range = KeyRange.of(key, rangeEnd);
     if (range.isEmpty()) {
       return List.of();
     }

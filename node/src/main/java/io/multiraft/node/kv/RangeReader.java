@@ -7,7 +7,6 @@ import io.etcd.jetcd.api.RangeRequest.SortOrder;
 import io.etcd.jetcd.api.RangeRequest.SortTarget;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,22 +30,14 @@ final class RangeReader {
     }
     long readRevision = request.getRevision() <= 0 ? currentRevision : request.getRevision();
     store.checkReadable(readRevision);
-    Collector found = new Collector(request);
-    if (request.getRangeEnd().isEmpty()) {
-      KeyValue only = store.get(request.getKey(), readRevision);
-      if (only != null) {
-        found.accept(only);
-      }
-    } else {
-      store.forEach(
-          KeyRange.of(request.getKey(), request.getRangeEnd()), readRevision, found::accept);
-    }
+    RevisionStore.Selection found =
+        store.select(request.getKey(), request.getRangeEnd(), readRevision, neededKeys(request));
     store.checkReadable(readRevision);
     RangeResponse.Builder response =
         RangeResponse.newBuilder()
             .setHeader(ResponseHeader.newBuilder().setRevision(currentRevision))
-            .setCount(found.count);
-    List<KeyValue> kvs = found.kvs;
+            .setCount(found.count());
+    List<KeyValue> kvs = found.first();
     kvs.removeIf(revisionFilter(request).negate());
     sorter(request).ifPresent(kvs::sort);
     if (request.getLimit() > 0 && kvs.size() > request.getLimit()) {
@@ -59,30 +50,16 @@ final class RangeReader {
     return response.build();
   }
 
-  /** Counts all keys and collects those that the response may contain. */
-  private static final class Collector {
-    private final long keepLimit;
-    private final List<KeyValue> kvs = new ArrayList<>();
-    private long count;
-
-    Collector(RangeRequest request) {
-      boolean needsAll = request.getSortOrder() != SortOrder.NONE || hasRevisionFilter(request);
-      if (request.getCountOnly()) {
-        keepLimit = 0;
-      } else if (request.getLimit() <= 0 || request.getLimit() == Long.MAX_VALUE || needsAll) {
-        keepLimit = Long.MAX_VALUE;
-      } else {
-        // one more, to set the flag "more"
-        keepLimit = request.getLimit() + 1;
-      }
+  /** Returns how many of the first keys decide what the response contains. */
+  private static long neededKeys(RangeRequest request) {
+    if (request.getCountOnly()) {
+      return 0;
     }
-
-    void accept(KeyValue kv) {
-      count++;
-      if (kvs.size() < keepLimit) {
-        kvs.add(kv);
-      }
-    }
+    boolean sortsAll = request.getSortOrder() != SortOrder.NONE && sorter(request).isPresent();
+    boolean hasLimit = request.getLimit() > 0 && request.getLimit() < Long.MAX_VALUE;
+    return hasLimit && !sortsAll && !hasRevisionFilter(request)
+        ? request.getLimit() + 1 // one more, to set the flag "more"
+        : Long.MAX_VALUE;
   }
 
   private static boolean hasRevisionFilter(RangeRequest request) {

@@ -174,14 +174,34 @@ final class RevisionStore {
     return history == null ? null : history.at(atRevision);
   }
 
-  /** Visits the keys of a range at this revision, in order. */
-  void forEach(KeyRange range, long atRevision, Consumer<KeyValue> visitor) {
-    for (KeyHistory history : keys.in(range)) {
-      KeyValue version = history.at(atRevision);
-      if (version != null) {
-        visitor.accept(version);
+  /**
+   * Keys that a request selects.
+   *
+   * @param first their versions, in order; the caller may change the list
+   * @param count of all of them
+   */
+  record Selection(List<KeyValue> first, long count) {}
+
+  /** Selects one key or a range at this revision. Keys beyond the limit are only counted. */
+  Selection select(ByteString key, ByteString rangeEnd, long atRevision, long limit) {
+    List<KeyValue> first = new ArrayList<>();
+    long more = 0;
+    for (KeyHistory history : keys.in(key, rangeEnd)) {
+      if (first.size() >= limit) {
+        more += history.existsAt(atRevision) ? 1 : 0;
+      } else {
+        KeyValue version = history.at(atRevision);
+        if (version != null) {
+          first.add(version);
+        }
       }
     }
+    return new Selection(first, first.size() + more);
+  }
+
+  /** Returns the versions of one key or a range at this revision, in order. */
+  List<KeyValue> getAll(ByteString key, ByteString rangeEnd, long atRevision) {
+    return select(key, rangeEnd, atRevision, Long.MAX_VALUE).first();
   }
 
   /**

@@ -1,12 +1,10 @@
 package io.multiraft.node.kv;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.etcd.jetcd.api.KeyValue;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
@@ -169,11 +167,14 @@ final class StoreSnapshotReader {
     require(data.readInt() == expected, "checksum mismatch");
     require(data.read() < 0, "data after the end");
     boolean[] lost = new boolean[1];
-    store.forEach(
-        new KeyRange(ByteString.EMPTY, Optional.empty()),
-        revision,
-        kv -> lost[0] |= kv.getLease() != 0 && !store.leases().contains(kv.getLease()));
+    store.forEachHistory(history -> lost[0] |= lacksLease(history.at(revision)));
     require(!lost[0], "lease of a key is missing");
+  }
+
+  private boolean lacksLease(KeyValue version) {
+    return version != null
+        && version.getLease() != 0
+        && !store.leases().contains(version.getLease());
   }
 
   private static void require(boolean holds, String what) throws IOException {

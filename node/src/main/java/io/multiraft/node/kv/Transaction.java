@@ -173,9 +173,8 @@ final class Transaction {
 
   /** Deletes the keys in a range. */
   static DeleteRangeResponse delete(RevisionStore store, DeleteRangeRequest request) {
-    List<KeyValue> deleted = new ArrayList<>();
-    KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
-    store.forEach(range, store.writerRevision(), deleted::add);
+    List<KeyValue> deleted =
+        store.getAll(request.getKey(), request.getRangeEnd(), store.writerRevision());
     deleted.forEach(kv -> store.delete(kv.getKey()));
     DeleteRangeResponse.Builder response =
         DeleteRangeResponse.newBuilder()

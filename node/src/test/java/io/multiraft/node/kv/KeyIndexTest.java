@@ -11,8 +11,9 @@ class KeyIndexTest {
   private final KeyIndex index = new KeyIndex();
 
   private List<ByteString> keysIn(String from, String rangeEnd) {
-    KeyRange range = KeyRange.of(ByteString.fromHex(from), ByteString.fromHex(rangeEnd));
-    return index.in(range).stream().map(KeyHistory::key).toList();
+    return index.in(ByteString.fromHex(from), ByteString.fromHex(rangeEnd)).stream()
+        .map(KeyHistory::key)
+        .toList();
   }
 
   private static List<ByteString> keys(String... hex) {

@@ -33,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,6 +170,21 @@ class KeyValueStateMachineTest {
     } else {
       assertThat(sorted).isEqualTo(expected);
     }
+  }
+
+  @Test
+  void countsKeysBeyondLimitAtEachRevision() {
+    put("a", "1");
+    put("b", "1");
+    put("b", "2");
+    txn(TxnRequest.newBuilder().addSuccess(deleteOp("b")));
+    put("b", "3");
+    put("c", "1");
+    txn(TxnRequest.newBuilder().addSuccess(deleteOp("a")));
+
+    assertThat(LongStream.rangeClosed(1, 8))
+        .map(revision -> range(all().setRevision(revision).setCountOnly(true)).getCount())
+        .containsExactly(0L, 1L, 2L, 2L, 1L, 2L, 3L, 2L);
   }
 
   @Test
