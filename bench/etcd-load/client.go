@@ -31,6 +31,8 @@ type client struct {
 	// groups name a group of Multiraft in each request; etcd ignores that.
 	groups    []context.Context
 	compacted []int64
+	// endWatches is nil while none are open.
+	endWatches context.CancelFunc
 }
 
 func connect(servers []string, groups int) (*client, error) {
@@ -94,6 +96,38 @@ func awaitRead(named context.Context, server *clientv3.Client) error {
 func (c *client) put(group int, key, value string) error {
 	_, err := c.all.Put(c.groups[group], key, value)
 	return err
+}
+
+// putIf writes as a kube-apiserver does: in a transaction that checks the key, and else reads it.
+func (c *client) putIf(group int, key, value string, minVersion int64) error {
+	response, err := c.all.Txn(c.groups[group]).
+		If(clientv3.Compare(clientv3.Version(key), ">", minVersion-1)).
+		Then(clientv3.OpPut(key, value)).
+		Else(clientv3.OpGet(key)).
+		Commit()
+	if err == nil && !response.Succeeded {
+		return fmt.Errorf("key %s has fewer than %d versions", key, minVersion)
+	}
+	return err
+}
+
+// watch replaces the open watches by so many, of prefixes in the first group that nobody writes.
+// Each has a stream of its own, as if it came from another program.
+func (c *client) watch(count int) error {
+	if c.endWatches != nil {
+		c.endWatches()
+	}
+	var open context.Context
+	open, c.endWatches = context.WithCancel(c.groups[0])
+	return inParallel(count, func(number int) error {
+		prefix := fmt.Sprintf("idle-%06d/", number)
+		ownStream := metadata.AppendToOutgoingContext(open, "stream", prefix)
+		first := <-c.all.Watch(ownStream, prefix, clientv3.WithPrefix(), clientv3.WithCreatedNotify())
+		if !first.Created || first.Canceled {
+			return fmt.Errorf("no watch of %s: %v", prefix, first.Err())
+		}
+		return nil
+	})
 }
 
 func (c *client) get(group int, key string) (version int64, value []byte, err error) {

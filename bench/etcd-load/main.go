@@ -3,7 +3,8 @@
 //	etcd-load GROUPS HOST:PORT...
 //
 // It takes the commands of io.multiraft.bench.load.Load on its standard input, and answers alike.
-// In addition, "compact" drops all but the last version of each key.
+// In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
+// watches open.
 package main
 
 import (
@@ -62,13 +63,17 @@ func execute(client *client, load *workload, line string) (string, error) {
 	case "verify":
 		return strconv.Itoa(len(load.slots)), load.verify()
 	}
-	var request string
+	var watches int
+	if _, err := fmt.Sscanf(line, "watch %d", &watches); err == nil {
+		return "", client.watch(watches)
+	}
+	var kind request
 	var outstanding, millis int
-	_, err := fmt.Sscanf(line, "run %s %d %d", &request, &outstanding, &millis)
-	if err != nil || (request != "PUT" && request != "GET") {
+	_, err := fmt.Sscanf(line, "run %s %d %d", &kind, &outstanding, &millis)
+	if err != nil || (kind != put && kind != get && kind != txn) {
 		return "", fmt.Errorf("unknown command %q", line)
 	}
-	result, err := load.run(request == "GET", outstanding, time.Duration(millis)*time.Millisecond)
+	result, err := load.run(kind, outstanding, time.Duration(millis)*time.Millisecond)
 	if result.failures > 0 {
 		fmt.Fprintln(os.Stderr, result.failures, "failures, the last:", result.lastFailure)
 	}

@@ -15,8 +15,17 @@ const (
 	retryPause    = 20 * time.Millisecond
 )
 
+type request string
+
+const (
+	put request = "PUT"
+	get request = "GET"
+	txn request = "TXN"
+)
+
 type store interface {
 	put(group int, key, value string) error
+	putIf(group int, key, value string, minVersion int64) error
 	get(group int, key string) (version int64, value []byte, err error)
 }
 
@@ -49,7 +58,7 @@ type result struct {
 
 // run works for a time with so many requests outstanding, spread evenly over the groups. It fails
 // if a read returned something else than what was written last.
-func (w *workload) run(reads bool, outstanding int, duration time.Duration) (result, error) {
+func (w *workload) run(kind request, outstanding int, duration time.Duration) (result, error) {
 	for number := len(w.slots); number < outstanding; number++ {
 		value := make([]byte, valueBytes)
 		rand.New(rand.NewSource(int64(number))).Read(value)
@@ -59,7 +68,7 @@ func (w *workload) run(reads bool, outstanding int, duration time.Duration) (res
 	each := make([]result, outstanding)
 	start := time.Now()
 	err := inParallel(outstanding, func(number int) (err error) {
-		each[number], err = w.slots[number].run(reads, start, duration)
+		each[number], err = w.slots[number].run(kind, start, duration)
 		return err
 	})
 	all := result{duration: duration}
@@ -88,11 +97,11 @@ func (w *workload) verify() error {
 	return nil
 }
 
-func (s *slot) run(reads bool, start time.Time, duration time.Duration) (result, error) {
+func (s *slot) run(kind request, start time.Time, duration time.Duration) (result, error) {
 	var seen result
 	for began := time.Now(); began.Sub(start) < duration; began = time.Now() {
 		var failure error
-		if reads && s.acknowledged > 0 { // there must be something to read
+		if kind == get && s.acknowledged > 0 { // there must be something to read
 			version, value, err := s.store.get(s.group, s.key)
 			if failure = err; err == nil {
 				if wrong := s.check(version, value); wrong != nil {
@@ -100,7 +109,7 @@ func (s *slot) run(reads bool, start time.Time, duration time.Duration) (result,
 				}
 			}
 		} else {
-			failure = s.write()
+			failure = s.write(kind)
 		}
 		if failure == nil {
 			now := time.Now()
@@ -115,10 +124,16 @@ func (s *slot) run(reads bool, start time.Time, duration time.Duration) (result,
 	return seen, nil
 }
 
-func (s *slot) write() error {
+func (s *slot) write(kind request) error {
 	sequence := s.acknowledged + s.unknown + 1
 	binary.BigEndian.PutUint64(s.value, uint64(sequence))
-	if err := s.store.put(s.group, s.key, string(s.value)); err != nil {
+	var err error
+	if kind == txn {
+		err = s.store.putIf(s.group, s.key, string(s.value), s.acknowledged)
+	} else {
+		err = s.store.put(s.group, s.key, string(s.value))
+	}
+	if err != nil {
 		s.unknown++
 		return err
 	}

@@ -20,6 +20,13 @@ func (k *oneKey) put(_ int, _, value string) error {
 	return k.failure
 }
 
+func (k *oneKey) putIf(group int, key, value string, minVersion int64) error {
+	if int64(len(k.versions)-k.behind) < minVersion {
+		return errors.New("too few versions")
+	}
+	return k.put(group, key, value)
+}
+
 func (k *oneKey) get(int, string) (int64, []byte, error) {
 	version := len(k.versions) - k.behind
 	return int64(version), []byte(k.versions[version-1]), nil
@@ -29,7 +36,7 @@ func writtenTwice(t *testing.T) (*workload, *oneKey) {
 	key := &oneKey{}
 	load := &workload{store: key, groups: 1}
 	for len(key.versions) < 2 {
-		if _, err := load.run(false, 1, time.Millisecond); err != nil {
+		if _, err := load.run(put, 1, time.Millisecond); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -47,10 +54,21 @@ func TestALostWriteIsFound(t *testing.T) {
 	}
 }
 
+func TestATransactionExpectsTheAcknowledgedWrites(t *testing.T) {
+	load, key := writtenTwice(t)
+	if err := load.slots[0].write(txn); err != nil {
+		t.Fatal(err)
+	}
+	key.behind = 1
+	if load.slots[0].write(txn) == nil {
+		t.Error("the last write is missing, and the transaction succeeds")
+	}
+}
+
 func TestAStaleReadEndsTheRound(t *testing.T) {
 	load, key := writtenTwice(t)
 	key.behind = 1
-	_, err := load.run(true, 1, time.Minute)
+	_, err := load.run(get, 1, time.Minute)
 	if err == nil || !strings.Contains(err.Error(), "not linearizable") {
 		t.Errorf("got %v", err)
 	}
@@ -59,7 +77,7 @@ func TestAStaleReadEndsTheRound(t *testing.T) {
 func TestAFailedWriteMayBeThereOrNot(t *testing.T) {
 	load, key := writtenTwice(t)
 	key.failure = errors.New("timed out")
-	if load.slots[0].write() == nil {
+	if load.slots[0].write(put) == nil {
 		t.Fatal("the write did not fail")
 	}
 	for key.behind = 0; key.behind <= 1; key.behind++ {

@@ -36,8 +36,8 @@ public final class BenchCommand implements Callable<Integer> {
       split = ",",
       description =
           "Only these workloads: one-1, one-64, one-512, one-1024 (puts to one group, with so many"
-              + " outstanding), gets-1, gets-64, gets-512, hundred-512, thousand-1024, cold-start"
-              + " (the first minute of new servers).")
+              + " outstanding), gets-1, gets-64, gets-512, txns-1, txns-64, watches-64 (puts with"
+              + " 2,000 idle watches), hundred-512, thousand-1024, cold-start (the first minute of new servers).")
   private List<String> only = List.of();
 
   @Option(
@@ -62,7 +62,7 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--warm-up-millis",
       paramLabel = "N",
       description =
-          "Duration of a warm-up; twice that with both puts and gets, and for libraries with many groups.")
+          "Duration of a warm-up for each kind of request; twice that for libraries with many groups.")
   private Integer warmUpMillis;
 
   @Option(

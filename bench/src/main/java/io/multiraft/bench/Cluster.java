@@ -103,6 +103,9 @@ final class Cluster implements AutoCloseable {
 
   /** One round: what the load saw, and what it cost all the while. */
   Finding.Round run(Sheet sheet, int millis) throws IOException, InterruptedException {
+    if (sheet.watches() > 0) {
+      command("watch " + sheet.watches());
+    }
     List<ProcessStats> before = servers.stats();
     long loadCpu = load.cpuNanos();
     long syncs = syncs();
@@ -120,7 +123,10 @@ final class Cluster implements AutoCloseable {
             kind.syncsMetric().isPresent()
                 ? (syncs() - syncs) / (double) Servers.COUNT / requests
                 : Double.NaN);
-    if (sheet.request() == Request.PUT) {
+    if (sheet.watches() > 0) {
+      command("watch 0");
+    }
+    if (sheet.request() != Request.GET) {
       compact();
     }
     return round;

@@ -16,9 +16,16 @@ import java.util.Set;
  * One piece of work.
  *
  * @param outstanding requests under way at any time, spread evenly over the groups
+ * @param watches open meanwhile, each in a stream of its own, of keys that nobody writes
  * @param systems that do it
  */
-record Sheet(String name, Request request, int groups, int outstanding, Set<SystemKind> systems) {
+record Sheet(
+    String name,
+    Request request,
+    int groups,
+    int outstanding,
+    int watches,
+    Set<SystemKind> systems) {
   /** Asked through the same client, so they are compared with each other. */
   static final Set<SystemKind> ETCD_API = Set.of(MULTIRAFT, ETCD);
 
@@ -34,8 +41,15 @@ record Sheet(String name, Request request, int groups, int outstanding, Set<Syst
           new Sheet("gets-1", Request.GET, 1, 1, ETCD_API),
           new Sheet("gets-64", Request.GET, 1, 64, ETCD_API),
           new Sheet("gets-512", Request.GET, 1, 512, ETCD_API),
+          new Sheet("txns-1", Request.TXN, 1, 1, ETCD_API),
+          new Sheet("txns-64", Request.TXN, 1, 64, ETCD_API),
+          new Sheet("watches-64", Request.PUT, 1, 64, 2_000, ETCD_API),
           new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(LIBRARY, JRAFT)),
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
+
+  Sheet(String name, Request request, int groups, int outstanding, Set<SystemKind> systems) {
+    this(name, request, groups, outstanding, 0, systems);
+  }
 
   /** The same work for one group. */
   Sheet withOneGroup() {
@@ -49,10 +63,15 @@ record Sheet(String name, Request request, int groups, int outstanding, Set<Syst
   String title() {
     return String.format(
         Locale.ROOT,
-        "%s, %,d %s, %,d outstanding",
-        request == Request.PUT ? "puts" : "gets",
+        "%s, %,d %s, %,d outstanding%s",
+        switch (request) {
+          case PUT -> "puts";
+          case GET -> "gets";
+          case TXN -> "transactions";
+        },
         groups,
         groups == 1 ? "group" : "groups",
-        outstanding);
+        outstanding,
+        watches == 0 ? "" : String.format(Locale.ROOT, ", %,d idle watches", watches));
   }
 }

@@ -6,5 +6,7 @@ public enum Request {
   PUT,
 
   /** Reads a value, linearizably. */
-  GET
+  GET,
+  /** Like a put, in a transaction that compares the key first. Only through etcd's API. */
+  TXN
 }
