@@ -102,10 +102,15 @@ final class Raft {
     }
   }
 
-  /** Requests wake a quiescent member; late responses do not. */
+  /**
+   * Requests wake a quiescent member; late responses do not. A learner's wake request is only for
+   * the leader, see {@link #handleWake}: followers that wake without it would depose it.
+   */
   private void wakeOnRequest(int fromServerId, RaftMessage message) {
     boolean wakes =
-        !(message instanceof RaftMessage.Response) && !(message instanceof QuiesceRequest);
+        !(message instanceof RaftMessage.Response)
+            && !(message instanceof QuiesceRequest)
+            && !(message instanceof WakeRequest && !state.membership().isVoter(fromServerId));
     if (wakes && isQuiescent() && state.membership().inForce().server(fromServerId).isPresent()) {
       wake();
     }
