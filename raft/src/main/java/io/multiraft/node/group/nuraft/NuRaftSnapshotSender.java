@@ -23,14 +23,13 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the leader's newest snapshot to NuRaft peers, one object at a time as the peer requests
- * them (wire protocol, section 9.2). Used on the group's event loop.
+ * Sends the leader's snapshots to NuRaft peers, one object at a time as the peer requests them
+ * (wire protocol, section 9.2). Used on the group's event loop.
  */
 public final class NuRaftSnapshotSender {
   private static final Logger LOG = LoggerFactory.getLogger(NuRaftSnapshotSender.class);
@@ -64,18 +63,17 @@ public final class NuRaftSnapshotSender {
     this.link = link;
   }
 
-  /** Sends the newest snapshot to a follower, and reports the result to the core. */
-  public void sendNewest(ServerConfig peer) {
+  /** Sends a snapshot to a follower, and reports the result to the core. */
+  public void send(ServerConfig peer, SnapshotMeta meta) {
     Transfer before = underWay.get(peer.serverId());
     if (before != null) {
       before.end(); // from an earlier term
     }
-    Optional<SnapshotMeta> newest = saved.newestSnapshot();
-    if (newest.isEmpty() || stopped || !context.sending().tryAcquire()) {
+    if (stopped || !context.sending().tryAcquire()) {
       core.snapshotFailed(peer.serverId(), loop.nanoTime());
       return;
     }
-    Transfer transfer = new Transfer(peer, newest.get(), saved.file(newest.get()));
+    Transfer transfer = new Transfer(peer, meta, saved.file(meta));
     underWay.put(peer.serverId(), transfer);
     LOG.info(
         "{}: sending snapshot at index {} to NuRaft server {}",

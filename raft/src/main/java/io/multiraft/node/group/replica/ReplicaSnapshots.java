@@ -62,14 +62,7 @@ final class ReplicaSnapshots {
             group, core, loop, saved, this::objects, snapshots, durableResponder);
     this.sender =
         new SnapshotSender(
-            group,
-            core,
-            loop,
-            saved,
-            creator,
-            laggingFollowers,
-            nuRaftSender::sendNewest,
-            snapshots);
+            group, core, loop, saved, creator, laggingFollowers, nuRaftSender::send, snapshots);
     this.receiver = new SnapshotReceiver(group, core, loop, saved, snapshots, durableResponder);
   }
 
@@ -108,7 +101,7 @@ final class ReplicaSnapshots {
       applier.restore();
     }
     if (!snapshotsWanted.isEmpty()) {
-      snapshotsWanted.forEach(sender::sendNewest);
+      snapshotsWanted.forEach(sender::sendTo);
     }
   }
 

@@ -138,6 +138,11 @@ public final class DurableSnapshots implements StateSource {
     return newestFile.filter(meta -> meta.index() >= log.firstIndex() - 1);
   }
 
+  /** Whether the snapshot still has a file, and the log continues after it. */
+  boolean isSendable(SnapshotMeta meta) {
+    return meta.index() >= log.firstIndex() - 1 && hasFile(meta);
+  }
+
   /** File of a snapshot. */
   public StoredSnapshot file(SnapshotMeta meta) {
     return new StoredSnapshot(store, groupId, meta.index(), meta.term());

@@ -23,14 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the leader's newest snapshot to followers that need it (wire protocol, section 12.4). One
- * chunk at a time bounds memory and adapts to the receiver's disk; after a lost connection the
- * transfer resumes where it stopped. Used on the group's event loop.
+ * Sends the leader's snapshots to followers that need it (wire protocol, section 12.4). One chunk
+ * at a time bounds memory and adapts to the receiver's disk; after a lost connection the transfer
+ * resumes where it stopped. Used on the group's event loop.
  */
 public final class SnapshotSender {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
@@ -39,20 +38,26 @@ public final class SnapshotSender {
   private static final int MAX_TRIES_WITHOUT_PROGRESS = 5;
   private static final int FIRST_RETRY_MILLIS = 100;
 
+  /** Sends a snapshot to a NuRaft peer, and reports the result to the core. */
+  public interface NuRaftSender {
+    void send(ServerConfig peer, SnapshotMeta meta);
+  }
+
   private final ReplicaHandle group;
   private final RaftCore core;
   private final GroupEventLoop loop;
   private final DurableSnapshots saved;
   private final SnapshotCreator creator;
   private final LaggingFollowers laggingFollowers;
-  private final Consumer<ServerConfig> toNuRaftPeer;
+  private final NuRaftSender toNuRaftPeer;
   private final SnapshotResources context;
   private final Map<Integer, Transfer> underWay = new HashMap<>();
+
+  /** The snapshot last offered to each follower, by server id. */
+  private final Map<Integer, SnapshotMeta> offered = new HashMap<>(0);
+
   private boolean stopped;
 
-  /**
-   * @param toNuRaftPeer sends the newest snapshot to a NuRaft peer
-   */
   public SnapshotSender(
       ReplicaHandle group,
       RaftCore core,
@@ -60,7 +65,7 @@ public final class SnapshotSender {
       DurableSnapshots saved,
       SnapshotCreator creator,
       LaggingFollowers laggingFollowers,
-      Consumer<ServerConfig> toNuRaftPeer,
+      NuRaftSender toNuRaftPeer,
       SnapshotResources context) {
     this.group = group;
     this.core = core;
@@ -72,32 +77,40 @@ public final class SnapshotSender {
     this.context = context;
   }
 
-  /** Sends the newest snapshot to a follower. */
-  public void sendNewest(int serverId) {
+  /**
+   * Sends a snapshot to a follower: if possible the one it was offered before, which it may have in
+   * part or be installing, otherwise the newest.
+   */
+  public void sendTo(int serverId) {
     Transfer before = underWay.get(serverId);
     if (before != null) {
       before.end(); // from an earlier term
     }
-    Optional<SnapshotMeta> newest = saved.newestSnapshot();
-    if (newest.isEmpty()) {
+    Optional<SnapshotMeta> snapshot =
+        Optional.ofNullable(offered.get(serverId))
+            .filter(saved::isSendable)
+            .or(saved::newestSnapshot);
+    if (snapshot.isEmpty()) {
       creator.takeFor(serverId);
       core.snapshotFailed(serverId, loop.nanoTime()); // until it is written
       return;
     }
-    laggingFollowers.track(serverId, newest.get().index());
+    SnapshotMeta meta = snapshot.get();
+    offered.put(serverId, meta);
+    laggingFollowers.track(serverId, meta.index());
     Optional<ServerConfig> peer = core.config().server(serverId);
     if (peer.filter(server -> NodeRef.fromAux(server.aux()).isEmpty()).isPresent()) {
-      toNuRaftPeer.accept(peer.get());
+      toNuRaftPeer.send(peer.get(), meta);
       return;
     }
     if (peer.isEmpty() || !context.sending().tryAcquire()) {
       core.snapshotFailed(serverId, loop.nanoTime());
       return;
     }
-    Transfer transfer = new Transfer(peer.get(), newest.get());
+    Transfer transfer = new Transfer(peer.get(), meta);
     underWay.put(serverId, transfer);
     loop.markWaiting(group);
-    context.pools().longTasks().execute(() -> transfer.open(saved.file(newest.get())));
+    context.pools().longTasks().execute(() -> transfer.open(saved.file(meta)));
   }
 
   /** Ends obsolete transfers; returns whether any are in progress. */
@@ -260,6 +273,7 @@ public final class SnapshotSender {
     private void handleResponse(ResponseFrame response) {
       if (ResultCode.DAMAGED.equals(response.resultCode())) {
         LOG.warn("{}: snapshot at index {} is damaged; taking a new one", group, meta.index());
+        offered.values().removeIf(meta::equals);
         creator.replace();
         failed("it is damaged");
       } else if (response.isRefusal()) {
