@@ -279,8 +279,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       finish();
       return;
     }
-    waitingFollowers.forEach(serverId -> laggingFollowers.track(serverId, point.index()));
-    waitingFollowers.clear();
+    trackWaitingFollowers(point.index());
     if (heldShares > 0) {
       write(point, snapshot, heldShares);
     } else {
@@ -288,6 +287,12 @@ public final class SnapshotCreator implements SnapshotCallback {
           .taking()
           .acquire(() -> loop.accept(() -> write(point, snapshot, AsyncSemaphore.SHARES)));
     }
+  }
+
+  /** The followers that wait will get the snapshot at this index, and need the log after it. */
+  private void trackWaitingFollowers(long index) {
+    waitingFollowers.forEach(serverId -> laggingFollowers.track(serverId, index));
+    waitingFollowers.clear();
   }
 
   /** The thread that writes releases the shares, so that they do not wait for the loop. */
@@ -359,6 +364,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       replacing = false;
       long entries = meta.index() - saved.index();
       saved.add(meta);
+      trackWaitingFollowers(meta.index()); // they asked during the write
       compactor.compact(meta, entries, bytes, lastSnapshotBytes);
       LOG.info(
           "Saved snapshot of {} at index {}; log starts at {}",

@@ -245,6 +245,25 @@ class SnapshotCreatorTest {
     assertThat(keptFromIndex).isEqualTo(101);
   }
 
+  @Test
+  void takesOneSnapshotForFollowerThatAsksAgainDuringTheWrite() throws IOException {
+    start(MachineOnDisk::new);
+    commit(10);
+    settle();
+    writing =
+        out -> {
+          writing = next -> {};
+          commit(1);
+          settle();
+          creator.takeFor(2);
+        };
+
+    creator.takeFor(2);
+    settle();
+
+    assertThat(saved.snapshotIndex()).isEqualTo(10);
+  }
+
   /** On a busy event loop a permit is held for long, and thousands of groups are asked at once. */
   @ParameterizedTest
   @CsvSource({"0, 1", "600000, 2", "40000000, 64"})
