@@ -35,6 +35,18 @@ public final class LaggingFollowers {
     snapshotIndices.put(serverId, lastIndex);
   }
 
+  /** First entry that each lagging follower will need, by server id; without silent ones. */
+  Map<Integer, Long> neededIndices() {
+    Map<Integer, Long> needed = new HashMap<>();
+    for (PeerStatus peer : peers.get()) {
+      long snapshotIndex = snapshotIndices.getOrDefault(peer.serverId(), 0L);
+      if (snapshotIndex > 0 && peer.silentNanos() < patienceNanos) {
+        needed.put(peer.serverId(), Math.max(snapshotIndex, peer.matchIndex()) + 1);
+      }
+    }
+    return needed;
+  }
+
   /**
    * First entry that any lagging follower will need.
    *

@@ -5,6 +5,7 @@ import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.storage.CustomLogStorage;
 import io.multiraft.node.log.MemberLog;
 import io.multiraft.node.raft.core.SnapshotMeta;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,11 @@ final class LogCompactor {
 
   /** The same limit for a log held in memory. */
   private static final int MAX_KEPT_DISTANCES_IN_MEMORY = 2;
+
+  private static final String DISTANCE_ADVICE = "raise the snapshot distance to keep more entries";
+  private static final String FULL_LOG_ADVICE =
+      "the node's log has reached maxLogBytes, which is 1 GiB unless the disk is small;"
+          + " enlarge a small disk, or write less to this node until the server has caught up";
 
   private final ReplicaHandle group;
   private final MemberLog log;
@@ -46,12 +52,17 @@ final class LogCompactor {
    *
    * @param entries number of entries that were added to it
    * @param bytes size of their commands
-   * @param snapshotBytes as for {@link SnapshotDistance}
+   * @param snapshotBytes size of the last snapshot, 0 if it is unknown; a large one takes long to
+   *     send
    */
   void compact(SnapshotMeta newest, long entries, long bytes, long snapshotBytes) {
     double meanBytes = entries == 0 ? 0 : (double) bytes / entries;
-    long from = keepFrom(newest, meanBytes, snapshotBytes);
-    log.compact(Math.max(from, firstRequired(newest.index())), newest);
+    Map<Integer, Long> needed = laggingFollowers.neededIndices();
+    long kept = keepFrom(newest, meanBytes, log instanceof CustomLogStorage ? 0 : snapshotBytes);
+    long required = firstRequired(newest.index());
+    long from = Math.max(kept, required);
+    warnIfOvertaken(needed, from, required > kept ? FULL_LOG_ADVICE : DISTANCE_ADVICE);
+    log.compact(from, newest);
   }
 
   /**
@@ -62,10 +73,27 @@ final class LogCompactor {
   void compactRequired(SnapshotMeta newest, long lastIndex) {
     long from = firstRequired(lastIndex);
     if (from > log.firstIndex()) {
+      warnIfOvertaken(laggingFollowers.neededIndices(), from, FULL_LOG_ADVICE);
       log.compact(from, newest);
       LOG.debug("Compacted the log of {} to start at {}, to free disk space", group, from);
       group.refreshStatus();
     }
+  }
+
+  /** Warns about each lagging follower whose next entry is about to be removed. */
+  private void warnIfOvertaken(Map<Integer, Long> neededIndices, long from, String advice) {
+    neededIndices.forEach(
+        (serverId, index) -> {
+          if (index >= log.firstIndex() && index < from) {
+            LOG.warn(
+                "{}: compacting entry {}, which server {} needs after its snapshot;"
+                    + " it will need another snapshot: {}",
+                group,
+                index,
+                serverId,
+                advice);
+          }
+        });
   }
 
   private long firstRequired(long durableIndex) {

@@ -244,7 +244,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       long bytes = bytesSince;
       bytesSince = 0;
       saved.synced(meta(point));
-      compactor.compact(meta(point), entries, bytes, 0);
+      compactor.compact(meta(point), entries, bytes, saved.lastFileBytes());
       deleteUselessSnapshots();
       group.refreshStatus();
     }
@@ -365,7 +365,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       long entries = meta.index() - saved.index();
       saved.add(meta);
       trackWaitingFollowers(meta.index()); // they asked during the write
-      compactor.compact(meta, entries, bytes, lastSnapshotBytes);
+      compactor.compact(meta, entries, bytes, fileBytes);
       LOG.info(
           "Saved snapshot of {} at index {}; log starts at {}",
           group,

@@ -264,6 +264,22 @@ class SnapshotCreatorTest {
     assertThat(saved.snapshotIndex()).isEqualTo(10);
   }
 
+  @Test
+  void keepsLogForFollowerThatReceivesLargeStateOnDisk() throws IOException {
+    start(MachineOnDisk::new);
+    writing = out -> out.write(new byte[1_024_000]);
+    commit(200);
+    settle();
+    creator.takeFor(2);
+    settle();
+
+    commit(1_000);
+    settle();
+
+    assertThat(saved.index()).as("more than eight distances later").isGreaterThan(1_000);
+    assertThat(keptFromIndex).isEqualTo(201);
+  }
+
   /** On a busy event loop a permit is held for long, and thousands of groups are asked at once. */
   @ParameterizedTest
   @CsvSource({"0, 1", "600000, 2", "40000000, 64"})
