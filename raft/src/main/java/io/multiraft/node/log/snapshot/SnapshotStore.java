@@ -6,6 +6,7 @@ import io.multiraft.node.log.file.NoSpaceException;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -168,7 +169,7 @@ public final class SnapshotStore {
         return;
       }
       for (SnapshotName name : old) {
-        files.delete(directory.resolve(name.file()));
+        deleteFile(name);
       }
       byGroup.put(groupId, names.stream().filter(name -> name.index() >= index).toList());
     }
@@ -190,7 +191,7 @@ public final class SnapshotStore {
         return;
       }
       for (SnapshotName name : names) {
-        files.delete(directory.resolve(name.file()));
+        deleteFile(name);
       }
     }
     files.syncDirectory(directory);
@@ -234,7 +235,7 @@ public final class SnapshotStore {
         add(name);
         deleted = deleteOld(name.groupId());
       } else {
-        files.delete(directory.resolve(name.file()));
+        deleteFile(name);
         deleted = true;
       }
     }
@@ -258,10 +259,18 @@ public final class SnapshotStore {
       return false;
     }
     for (SnapshotName old : names.subList(KEPT_SNAPSHOTS, names.size())) {
-      files.delete(directory.resolve(old.file()));
+      deleteFile(old);
     }
     byGroup.put(groupId, List.copyOf(names.subList(0, KEPT_SNAPSHOTS)));
     return true;
+  }
+
+  private void deleteFile(SnapshotName name) throws IOException {
+    try {
+      files.delete(directory.resolve(name.file()));
+    } catch (NoSuchFileException e) {
+      // A lost file must not make every later snapshot of its group fail.
+    }
   }
 
   private synchronized PendingFile createPending(SnapshotName name, String suffix)

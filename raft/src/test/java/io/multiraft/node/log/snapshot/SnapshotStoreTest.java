@@ -6,15 +6,18 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.log.Workload;
+import io.multiraft.node.log.file.NioFileLayer;
 import io.multiraft.node.log.file.NoSpaceException;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A snapshot is complete or does not exist. */
 class SnapshotStoreTest {
@@ -69,6 +72,19 @@ class SnapshotStoreTest {
     assertThat(open(files).newest(2)).isEmpty();
     store.retain(List.of(7));
     assertThat(files.list(DIRECTORY)).isEmpty();
+  }
+
+  @Test
+  void forgetsOldSnapshotWhoseFileIsMissing(@TempDir Path data) throws Exception {
+    SnapshotStore store = SnapshotStore.open(new NioFileLayer(), data, 0);
+    for (int index = 1; index <= 3; index++) {
+      write(store, 1, Workload.snapshot(index, 1), new byte[1]);
+      Files.delete(store.newest(1).orElseThrow().path());
+    }
+    store.deleteBefore(1, 3);
+    assertThat(store.all(1)).extracting(StoredSnapshot::index).containsExactly(3L);
+    store.delete(1);
+    assertThat(store.all(1)).isEmpty();
   }
 
   @Test
