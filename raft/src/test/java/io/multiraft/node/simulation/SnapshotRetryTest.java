@@ -2,12 +2,14 @@ package io.multiraft.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.group.replica.ReplicaInspector;
 import io.multiraft.node.wire.Frame;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -71,6 +73,20 @@ class SnapshotRetryTest {
     nodes.dropped = frame -> false;
     nodes.network.breakAll(leader, behind);
     nodes.run(5 * WHILE_NANOS, Set.of());
+    assertThat(commitIndex(behind)).isEqualTo(commitIndex(leader));
+  }
+
+  @Test
+  void replacesSnapshotWhoseFileIsMissing() throws IOException {
+    SimulatedFiles disk = nodes.nodes.get(leader).disk();
+    Path directory = Path.of("/data/snapshots");
+    for (String file : disk.list(directory)) {
+      disk.delete(directory.resolve(file));
+    }
+
+    nodes.network.mendAll();
+    nodes.run(5 * WHILE_NANOS, Set.of());
+
     assertThat(commitIndex(behind)).isEqualTo(commitIndex(leader));
   }
 }

@@ -19,6 +19,7 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.SnapshotInfo;
 import io.multiraft.node.wire.SnapshotSyncRequest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -63,8 +64,12 @@ public final class NuRaftSnapshotSender {
     this.link = link;
   }
 
-  /** Sends a snapshot to a follower, and reports the result to the core. */
-  public void send(ServerConfig peer, SnapshotMeta meta) {
+  /**
+   * Sends a snapshot to a follower, and reports the result to the core.
+   *
+   * @param onUnreadable runs on the loop if the snapshot's file cannot be read
+   */
+  public void send(ServerConfig peer, SnapshotMeta meta, Runnable onUnreadable) {
     Transfer before = underWay.get(peer.serverId());
     if (before != null) {
       before.end(); // from an earlier term
@@ -73,7 +78,7 @@ public final class NuRaftSnapshotSender {
       core.snapshotFailed(peer.serverId(), loop.nanoTime());
       return;
     }
-    Transfer transfer = new Transfer(peer, meta, saved.file(meta));
+    Transfer transfer = new Transfer(peer, meta, saved.file(meta), onUnreadable);
     underWay.put(peer.serverId(), transfer);
     LOG.info(
         "{}: sending snapshot at index {} to NuRaft server {}",
@@ -94,6 +99,7 @@ public final class NuRaftSnapshotSender {
     private final ServerConfig peer;
     private final SnapshotMeta meta;
     private final StoredSnapshot stored;
+    private final Runnable onUnreadable;
     private final long term = core.term();
     private SnapshotReader reader;
     private Iterator<byte[]> iterator;
@@ -104,10 +110,11 @@ public final class NuRaftSnapshotSender {
     private boolean reading;
     private boolean ended;
 
-    Transfer(ServerConfig peer, SnapshotMeta meta, StoredSnapshot stored) {
+    Transfer(ServerConfig peer, SnapshotMeta meta, StoredSnapshot stored, Runnable onUnreadable) {
       this.peer = peer;
       this.meta = meta;
       this.stored = stored;
+      this.onUnreadable = onUnreadable;
     }
 
     private void onLoop(Runnable action) {
@@ -148,8 +155,16 @@ public final class NuRaftSnapshotSender {
         onLoop(() -> send(number, found, last));
       } catch (Throwable t) {
         Throwable why = FatalErrors.rethrowIfFatal(t);
-        onLoop(() -> failed("cannot read it: " + why));
+        onLoop(() -> readFailed(why));
       }
+    }
+
+    /** A new snapshot does not help if the program's conversion throws anything else. */
+    private void readFailed(Throwable why) {
+      if (why instanceof IOException || why instanceof UncheckedIOException) {
+        onUnreadable.run();
+      }
+      failed("cannot read it: " + why);
     }
 
     private void open() throws IOException {

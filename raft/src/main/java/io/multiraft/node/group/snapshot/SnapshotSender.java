@@ -40,7 +40,12 @@ public final class SnapshotSender {
 
   /** Sends a snapshot to a NuRaft peer, and reports the result to the core. */
   public interface NuRaftSender {
-    void send(ServerConfig peer, SnapshotMeta meta);
+    /**
+     * Starts the transfer.
+     *
+     * @param onUnreadable runs on the loop if the snapshot's file cannot be read
+     */
+    void send(ServerConfig peer, SnapshotMeta meta, Runnable onUnreadable);
   }
 
   private final ReplicaHandle group;
@@ -100,7 +105,7 @@ public final class SnapshotSender {
     laggingFollowers.track(serverId, meta.index());
     Optional<ServerConfig> peer = core.config().server(serverId);
     if (peer.filter(server -> NodeRef.fromAux(server.aux()).isEmpty()).isPresent()) {
-      toNuRaftPeer.send(peer.get(), meta);
+      toNuRaftPeer.send(peer.get(), meta, () -> replace(meta));
       return;
     }
     if (peer.isEmpty() || !context.sending().tryAcquire()) {
@@ -111,6 +116,18 @@ public final class SnapshotSender {
     underWay.put(serverId, transfer);
     loop.markWaiting(group);
     context.pools().longTasks().execute(() -> transfer.open(saved.file(meta)));
+  }
+
+  /** Stops offering a damaged or unreadable snapshot again; takes a new one if it is the newest. */
+  private void replace(SnapshotMeta meta) {
+    offered.values().removeIf(meta::equals);
+    if (saved.newestSnapshot().filter(meta::equals).isPresent()) {
+      LOG.warn(
+          "{}: snapshot at index {} is damaged or unreadable; taking a new one",
+          group,
+          meta.index());
+      creator.replace();
+    }
   }
 
   /** Ends obsolete transfers; returns whether any are in progress. */
@@ -191,6 +208,7 @@ public final class SnapshotSender {
             if (ended) {
               closeFile();
             } else if (why != null) {
+              replace(meta);
               failed("cannot open it: " + why);
             } else {
               LOG.info(
@@ -238,6 +256,7 @@ public final class SnapshotSender {
             if (ended) {
               closeFile();
             } else if (why != null) {
+              replace(meta);
               failed("cannot read it: " + why);
             } else {
               runIfCurrent(this, () -> send(piece, from, from + piece.length == fileBytes));
@@ -272,9 +291,7 @@ public final class SnapshotSender {
 
     private void handleResponse(ResponseFrame response) {
       if (ResultCode.DAMAGED.equals(response.resultCode())) {
-        LOG.warn("{}: snapshot at index {} is damaged; taking a new one", group, meta.index());
-        offered.values().removeIf(meta::equals);
-        creator.replace();
+        replace(meta);
         failed("it is damaged");
       } else if (response.isRefusal()) {
         failed("the follower responded with " + response.resultCode());
