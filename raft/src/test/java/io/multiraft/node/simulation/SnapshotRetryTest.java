@@ -89,4 +89,25 @@ class SnapshotRetryTest {
 
     assertThat(commitIndex(behind)).isEqualTo(commitIndex(leader));
   }
+
+  @Test
+  void followerWithHungDiskHoldsNoSendPermit() {
+    int permits = ReplicaInspector.freeSendPermits(nodes.member(leader));
+    nodes.network.mendAll();
+    nodes.run(5 * WHILE_NANOS, Set.of());
+    nodes.nodes.get(behind).hangSyncs(15 * WHILE_NANOS);
+    nodes.run(ThreeNodes.ELECTION_NANOS, Set.of(leader));
+    nodes.network.cutOneWay(leader, behind);
+    nodes.run(2 * WHILE_NANOS, Set.of(leader));
+
+    nodes.dropped = this::isLastResponse;
+    nodes.network.mendAll();
+    nodes.run(5 * WHILE_NANOS, Set.of());
+    assertThat(sent).as("offers").isNotEmpty();
+    assertThat(ReplicaInspector.freeSendPermits(nodes.member(leader))).isEqualTo(permits);
+
+    nodes.dropped = frame -> false;
+    nodes.run(15 * WHILE_NANOS, Set.of());
+    assertThat(commitIndex(behind)).as("once the disk works").isEqualTo(commitIndex(leader));
+  }
 }

@@ -9,6 +9,7 @@ import io.multiraft.node.group.nuraft.ChunkedSnapshotObjects;
 import io.multiraft.node.group.nuraft.NuRaftLink;
 import io.multiraft.node.group.nuraft.NuRaftSnapshotReceiver;
 import io.multiraft.node.group.nuraft.NuRaftSnapshotSender;
+import io.multiraft.node.group.quiesce.NodeHealth;
 import io.multiraft.node.group.snapshot.DurableSnapshots;
 import io.multiraft.node.group.snapshot.LaggingFollowers;
 import io.multiraft.node.group.snapshot.SnapshotCreator;
@@ -63,7 +64,10 @@ final class ReplicaSnapshots {
     this.sender =
         new SnapshotSender(
             group, core, loop, saved, creator, laggingFollowers, nuRaftSender::send, snapshots);
-    this.receiver = new SnapshotReceiver(group, core, loop, saved, snapshots, durableResponder);
+    NodeHealth health = context.nodes().health().forMember(group.log());
+    this.receiver =
+        new SnapshotReceiver(
+            group, core, loop, saved, snapshots, durableResponder, health::isDiskResponsive);
   }
 
   /** How snapshots are split into objects for NuRaft peers. Any thread. */

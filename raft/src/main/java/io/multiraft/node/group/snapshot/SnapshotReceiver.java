@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ public final class SnapshotReceiver {
   private final DurableSnapshots saved;
   private final SnapshotResources context;
   private final DurableResponder durableResponder;
+  private final BooleanSupplier diskResponsive;
   private Transfer current;
   private volatile boolean stopped;
 
@@ -51,13 +53,15 @@ public final class SnapshotReceiver {
       GroupEventLoop loop,
       DurableSnapshots saved,
       SnapshotResources context,
-      DurableResponder durableResponder) {
+      DurableResponder durableResponder,
+      BooleanSupplier diskResponsive) {
     this.group = group;
     this.core = core;
     this.loop = loop;
     this.saved = saved;
     this.context = context;
     this.durableResponder = durableResponder;
+    this.diskResponsive = diskResponsive;
   }
 
   /** Handles a chunk of a snapshot from another member. */
@@ -65,6 +69,12 @@ public final class SnapshotReceiver {
     Optional<SnapshotSyncRequest> piece = piece(request);
     if (piece.isEmpty()) {
       responder.drop();
+      return;
+    }
+    // An offer that waits for a hung disk holds one of the leader's few permits. Chunks do wait,
+    // so that one slow sync does not end a transfer.
+    if (piece.get().data().length == 0 && !diskResponsive.getAsBoolean()) {
+      responder.respond(ResponseFrame.refusal(request, ResultCode.BUSY));
       return;
     }
     SnapshotInfo info = piece.get().snapshot();
