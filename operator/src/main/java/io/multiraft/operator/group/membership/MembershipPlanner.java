@@ -295,10 +295,15 @@ final class MembershipPlanner {
         .map(seat -> new Step.Remove(seat.serverId(), seat.nodeId()));
   }
 
-  /** One more voter is needed and there is a learner: it becomes one, once it can. */
+  /**
+   * One more voter is needed and there is a learner: it becomes one, once it can. A learner that is
+   * away is waited for only if no other is here.
+   */
   private static Optional<Step> promotion(Situation now) {
     DomainCounts counts = VoterSpread.counts(now);
+    boolean noneHere = count(now, seat -> !seat.voter() && seat.health() == Health.HERE) == 0;
     return now.seats().stream()
+        .filter(seat -> noneHere || seat.health() == Health.HERE)
         .filter(seat -> !seat.voter() && !VoterSpread.hasBetterChoice(now, seat))
         .min(
             Comparator.comparing((Seat seat) -> !seat.caughtUp())

@@ -28,8 +28,9 @@ final class VoterSpread {
    * What could take the place of a voter.
    *
    * @param step what is to be done next for that
+   * @param away it is a learner whose node is not reached
    */
-  private record Newcomer(Location location, Step step) {}
+  private record Newcomer(Location location, Step step, boolean away) {}
 
   /** Of the voters that stay. */
   static DomainCounts counts(Situation now) {
@@ -52,6 +53,7 @@ final class VoterSpread {
     DomainCounts counts = counts(now);
     int[] crowding = counts.around(learner.location());
     return newcomers(now).stream()
+        .filter(one -> !one.away())
         .anyMatch(one -> Arrays.compare(counts.around(one.location()), crowding) < 0);
   }
 
@@ -144,20 +146,23 @@ final class VoterSpread {
     now.seats().stream()
         .filter(seat -> !seat.voter() && seat.stays())
         .sorted(Comparator.comparing((Seat seat) -> !seat.caughtUp()))
-        .map(seat -> new Newcomer(seat.location(), MembershipPlanner.promote(seat)))
+        .map(
+            seat ->
+                new Newcomer(
+                    seat.location(), MembershipPlanner.promote(seat), seat.health() == Health.AWAY))
         .forEach(begun::add);
     boolean isMoving = begun.size() > now.wantedLearners();
     Optional<Replica> joiner = MembershipPlanner.joiner(now);
     joiner
         .filter(one -> !one.leaving())
-        .map(one -> new Newcomer(one.location(), new Step.Add(one.nodeId(), one.serverId())))
+        .map(one -> new Newcomer(one.location(), new Step.Add(one.nodeId(), one.serverId()), false))
         .ifPresent(begun::add);
     if (isMoving || joiner.isPresent()) {
       return begun;
     }
     Stream<Newcomer> spares =
         MembershipPlanner.spares(now)
-            .map(one -> new Newcomer(one.location(), MembershipPlanner.join(now, one)));
+            .map(one -> new Newcomer(one.location(), MembershipPlanner.join(now, one), false));
     return Stream.concat(begun.stream(), spares).toList();
   }
 }
