@@ -68,6 +68,9 @@ final class ObserveStream {
   private boolean advance() throws KvException {
     if (client.isReady()) {
       nextRevision = nextRevision == LOOK_UP_OWNER ? lookUpOwner() : followOwner();
+      if (nextRevision != LOOK_UP_OWNER) {
+        nextRevision = condition.nextRevision(nextRevision); // so that it skips from here on
+      }
       if (nextRevision <= queue.group().store().revision()) {
         condition.advanced(); // there is more to read
       }

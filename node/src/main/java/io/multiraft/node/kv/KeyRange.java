@@ -40,6 +40,13 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
     return new KeyRange(prefix, Optional.empty());
   }
 
+  /** Returns a range that covers this one, and whose ends have at most this length. */
+  KeyRange widened(int maxBytes) {
+    return new KeyRange(
+        from.substring(0, Math.min(from.size(), maxBytes)),
+        to.flatMap(end -> end.size() > maxBytes ? ofPrefix(end.substring(0, maxBytes)).to() : to));
+  }
+
   /** Whether the range contains all keys of the other, which has some. */
   boolean covers(KeyRange other) {
     boolean endsBefore =

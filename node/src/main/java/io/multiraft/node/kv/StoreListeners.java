@@ -19,6 +19,9 @@ public final class StoreListeners {
    */
   private static final int STEPS_PER_WAKE = 8;
 
+  /** Of a key. An event loop may wait for the monitor, so comparisons must be short. */
+  private static final int MAX_INDEXED_BYTES = 256;
+
   /** The keys that concern a listener, at first none, and how far it has read their changes. */
   public final class Subscription implements AutoCloseable {
     private final Listener listener;
@@ -48,7 +51,7 @@ public final class StoreListeners {
       synchronized (StoreListeners.this) {
         skipTo(searchedRevision + 1);
         lastRevision = searchedRevision; // the unread ones were not searched for these keys
-        RangeIndex.Entry<Subscription> entry = index.add(keys, this);
+        RangeIndex.Entry<Subscription> entry = index.add(keys.widened(MAX_INDEXED_BYTES), this);
         ranges.add(entry);
         return entry;
       }

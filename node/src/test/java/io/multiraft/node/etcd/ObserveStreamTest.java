@@ -126,6 +126,8 @@ class ObserveStreamTest {
   void sleepsThroughOtherKeysAndTheirCompaction() {
     put("throne/1", "a");
     observe();
+    put("throne/1", "a2");
+    runWorkers();
     compact();
     compact();
     assertThat(tasks).isEmpty();
@@ -133,7 +135,7 @@ class ObserveStreamTest {
     put("throne/1", "b");
     put("throne/1", "c");
     runWorkers();
-    assertThat(seen).containsExactly("a", "b", "c");
+    assertThat(seen).containsExactly("a", "a2", "b", "c");
   }
 
   private void compact() {

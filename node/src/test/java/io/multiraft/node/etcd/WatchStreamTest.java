@@ -33,8 +33,12 @@ class WatchStreamTest {
   }
 
   private void put(int bytes) {
+    put(KEY, bytes);
+  }
+
+  private void put(ByteString key, int bytes) {
     PutRequest put =
-        PutRequest.newBuilder().setKey(KEY).setValue(ByteString.copyFrom(new byte[bytes])).build();
+        PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(new byte[bytes])).build();
     group.append(new KvCommand.Put(put).encode()).join();
   }
 
@@ -144,6 +148,22 @@ class WatchStreamTest {
     take(10);
     assertThat(answers).hasSize(1);
     assertThat(progress().getHeader().getRevision()).isEqualTo(3);
+  }
+
+  @Test
+  void longKeysAreIndexedByTheirBeginningAndMatchedExactly() {
+    String beginning = "k".repeat(1_000);
+    ByteString watched = ByteString.copyFromUtf8(beginning + "a");
+    open(new TestObserver<>(answers::add), watched);
+    put(ByteString.copyFromUtf8(beginning + "b"), 0);
+    assertThat(tasks).hasSize(1);
+    take(10);
+    put(watched, 0);
+    take(10);
+    assertThat(answers)
+        .flatMap(WatchResponse::getEventsList)
+        .map(event -> event.getKv().getKey())
+        .containsExactly(watched);
   }
 
   @Test
