@@ -87,6 +87,8 @@ public final class EtcdServer implements AutoCloseable {
   /** Enough for TLS to close the connections. */
   private static final int CUT_MILLIS = 5_000;
 
+  private static final int WORKERS_END_MILLIS = 2_000;
+
   /**
    * Limits clients that start calls only to cancel them, which costs the server more than the
    * client. A client may still cancel all calls of a connection at once.
@@ -385,6 +387,16 @@ public final class EtcdServer implements AutoCloseable {
     server.shutdownNow();
     localChannel.shutdownNow();
     localServer.shutdownNow();
+    stopWorkers();
+  }
+
+  /** Waits for running tasks, since they fail if they write to a client after its loop ended. */
+  private void stopWorkers() {
     workers.shutdown();
+    try {
+      workers.awaitTermination(WORKERS_END_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -51,10 +51,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.awaitility.Awaitility;
@@ -437,6 +439,34 @@ class EtcdServerIT {
   }
 
   /** etcd's Go client retries cancelled writes and does not resume cancelled watches. */
+  /** The event loops end next, and a worker that writes to its client then would throw. */
+  @Test
+  void closeWaitsForRunningWorkers() throws Exception {
+    EtcdPort port = port(Optional.of("team-a.default"), 60_000);
+    CountDownLatch working = new CountDownLatch(1);
+    CompletableFuture<Void> finish = new CompletableFuture<>();
+    group.onReadBarrier =
+        () -> {
+          working.countDown();
+          finish.join();
+        };
+    Future<?> call =
+        ClusterGrpc.newFutureStub(connect(port.port()))
+            .memberList(
+                MemberListRequest.newBuilder().setUnknownFields(WatchClient.field(1, 1)).build());
+    assertThat(working.await(30, TimeUnit.SECONDS)).isTrue();
+
+    Future<Void> closed = CompletableFuture.runAsync(port.server::close);
+    try {
+      assertThatThrownBy(() -> call.get(30, TimeUnit.SECONDS)).hasMessageContaining("UNAVAILABLE");
+      assertThatThrownBy(() -> closed.get(300, TimeUnit.MILLISECONDS))
+          .isInstanceOf(TimeoutException.class);
+    } finally {
+      finish.complete(null);
+    }
+    closed.get(30, TimeUnit.SECONDS);
+  }
+
   @Test
   void shutdownWaitsForWritesAndClosesWatchesAsUnavailable() throws Exception {
     EtcdPort port = port(Optional.of("team-a.default"), 1_000);

@@ -52,6 +52,9 @@ public final class InMemoryGroup implements RaftServer {
 
   private final List<Runnable> unapplied = new CopyOnWriteArrayList<>();
 
+  /** Runs in the thread that calls readBarrier. */
+  volatile Runnable onReadBarrier = () -> {};
+
   volatile int appends;
 
   volatile Role role = Role.LEADER;
@@ -131,6 +134,7 @@ public final class InMemoryGroup implements RaftServer {
 
   @Override
   public CompletableFuture<Void> readBarrier() {
+    onReadBarrier.run();
     if (silent) {
       return new CompletableFuture<>();
     } else if (failure != null) {
