@@ -438,7 +438,6 @@ class EtcdServerIT {
     assertThat(ends).as("all others wait on").isEmpty();
   }
 
-  /** etcd's Go client retries cancelled writes and does not resume cancelled watches. */
   /** The event loops end next, and a worker that writes to its client then would throw. */
   @Test
   void closeWaitsForRunningWorkers() throws Exception {
@@ -467,6 +466,7 @@ class EtcdServerIT {
     closed.get(30, TimeUnit.SECONDS);
   }
 
+  /** etcd's Go client retries cancelled writes and does not resume cancelled watches. */
   @Test
   void shutdownWaitsForWritesAndClosesWatchesAsUnavailable() throws Exception {
     EtcdPort port = port(Optional.of("team-a.default"), 1_000);
