@@ -15,6 +15,9 @@ import java.util.concurrent.TimeUnit;
 public final class Lease {
   private static final long NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
+  /** How far {@link #checkNanos} looks ahead, so that times can be compared by their difference. */
+  static final long HORIZON_NANOS = TimeUnit.DAYS.toNanos(365);
+
   private final long id;
   private final long ttlSeconds;
   private final NavigableSet<ByteString> keys = new ConcurrentSkipListSet<>(KeyRange.ORDER);
@@ -73,6 +76,11 @@ public final class Lease {
     return new Expiry(
         Math.floorDiv(since, NANOS_PER_SECOND) + ttlSeconds,
         Math.floorMod(since, NANOS_PER_SECOND));
+  }
+
+  /** The time of expiry, or an earlier one if that is beyond the horizon. */
+  long checkNanos() {
+    return renewal.nanos + Math.min(TimeUnit.SECONDS.toNanos(ttlSeconds), HORIZON_NANOS);
   }
 
   /** Returns the lease as expired if it is, by this member's clock. */

@@ -42,9 +42,9 @@ final class LeaseCommands {
         ids.stream().mapToLong(id -> renew(store.leases(), id, index, nowNanos)));
   }
 
-  private static long renew(LeaseTable leases, long id, long index, long nowNanos) {
+  static long renew(LeaseTable leases, long id, long index, long nowNanos) {
     Optional<Lease> lease = leases.find(id);
-    lease.ifPresent(found -> found.renew(index, nowNanos));
+    lease.ifPresent(found -> leases.renew(found, index, nowNanos));
     return lease.map(Lease::ttlSeconds).orElse(0L);
   }
 

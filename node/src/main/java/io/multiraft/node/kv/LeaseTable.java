@@ -1,6 +1,7 @@
 package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The leases of a store. Changed by one thread, read by any.
@@ -29,6 +31,9 @@ final class LeaseTable {
 
   private final ConcurrentNavigableMap<Long, Lease> leases = new ConcurrentSkipListMap<>();
   private volatile long bytes;
+
+  /** No lease expires before this time, so that most checks need not look at any. */
+  private final AtomicLong nextCheckNanos = new AtomicLong();
 
   /** The size of the leases, as it counts against the quota. */
   long bytes() {
@@ -69,10 +74,26 @@ final class LeaseTable {
 
   /** Up to {@code max} leases that have expired by the local clock. */
   List<KvCommand.ExpiredLease> expired(long nowNanos, int max) {
-    return leases.values().stream()
-        .flatMap(lease -> lease.expired(nowNanos).stream())
-        .limit(max)
-        .toList();
+    if (nowNanos - nextCheckNanos.get() < 0) {
+      return List.of();
+    }
+    nextCheckNanos.set(nowNanos + Lease.HORIZON_NANOS); // first: leases change during the search
+    List<KvCommand.ExpiredLease> expired = new ArrayList<>();
+    for (Lease lease : leases.values()) {
+      checkBy(lease.checkNanos());
+      lease.expired(nowNanos).ifPresent(expired::add);
+      if (expired.size() == max) {
+        checkBy(nowNanos);
+        break;
+      }
+    }
+    return expired;
+  }
+
+  private void checkBy(long nanos) {
+    if (nanos - nextCheckNanos.get() < 0) {
+      nextCheckNanos.accumulateAndGet(nanos, (one, other) -> one - other < 0 ? one : other);
+    }
   }
 
   Lease grant(long id, long ttlSeconds, long index, long nowNanos) throws KvException {
@@ -80,9 +101,13 @@ final class LeaseTable {
       throw new KvException(KvError.LEASE_TTL_TOO_LARGE);
     }
     Lease lease = new Lease(id, Math.max(MIN_TTL_SECONDS, ttlSeconds), index, nowNanos);
+    if (leases.isEmpty()) {
+      nextCheckNanos.set(nowNanos); // the clock's origin is arbitrary
+    }
     if (leases.putIfAbsent(id, lease) != null) {
       throw new KvException(KvError.LEASE_EXISTS);
     }
+    checkBy(lease.checkNanos());
     addBytes(LEASE_BYTES);
     return lease;
   }
@@ -101,7 +126,12 @@ final class LeaseTable {
   /** Renews all leases as if at a later time. */
   void extendAll(long extensionMillis, long index, long nowNanos) {
     long from = nowNanos + TimeUnit.MILLISECONDS.toNanos(extensionMillis);
-    leases.values().forEach(lease -> lease.renew(index, from));
+    leases.values().forEach(lease -> renew(lease, index, from));
+  }
+
+  void renew(Lease lease, long index, long nowNanos) {
+    lease.renew(index, nowNanos);
+    checkBy(lease.checkNanos()); // earlier than before, if the lease was extended
   }
 
   /** Attaches a key to another lease than before; 0 means none. */

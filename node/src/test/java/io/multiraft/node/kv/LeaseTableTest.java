@@ -1,0 +1,67 @@
+package io.multiraft.node.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LeaseTableTest {
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  private final LeaseTable table = new LeaseTable();
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, -1_000_000_000_000_000L, Long.MAX_VALUE - 100_000_000_000L})
+  void findsWhatSearchOfAllLeasesFinds(long startNanos) throws KvException {
+    Random random = new Random(startNanos);
+    long now = startNanos;
+    int found = 0;
+    for (int index = 1; index <= 20_000; index++) {
+      now += random.nextLong(SECOND / 2);
+      change(random, index, now);
+      if (random.nextInt(3) > 0) {
+        int max = 1 + random.nextInt(3);
+        List<KvCommand.ExpiredLease> expired = table.expired(now, max);
+
+        assertThat(expired).as("step %d", index).isEqualTo(searchAll(now, max));
+        found += expired.size();
+        if (random.nextBoolean()) { // else the command that revokes them was lost
+          expired.forEach(lease -> table.remove(lease.leaseId()));
+        }
+      }
+    }
+    assertThat(found).isGreaterThan(500);
+  }
+
+  private void change(Random random, long index, long now) throws KvException {
+    long id = 1 + random.nextInt(6);
+    int choice = random.nextInt(40);
+    if (choice == 0) {
+      table.extendAll(random.nextInt(20_000), index, now);
+    } else if (choice < 3) {
+      table.remove(id);
+    } else if (!table.contains(id)) {
+      table.grant(id, choice == 3 ? LeaseTable.MAX_TTL_SECONDS : random.nextInt(10), index, now);
+    } else if (choice < 20) {
+      LeaseCommands.renew(table, id, index, now);
+    }
+  }
+
+  private List<KvCommand.ExpiredLease> searchAll(long now, int max) {
+    return table.all().stream().flatMap(lease -> lease.expired(now).stream()).limit(max).toList();
+  }
+
+  @Test
+  void looksAtNoLeaseUntilTheFirstCanHaveExpired() throws KvException {
+    Lease lease = table.grant(1, 10, 1, 0);
+    assertThat(table.expired(0, 1)).isEmpty();
+    lease.renew(2, -10 * SECOND); // expired, without the table's knowledge
+
+    assertThat(table.expired(10 * SECOND - 1, 1)).isEmpty();
+    assertThat(table.expired(10 * SECOND, 1)).containsExactly(new KvCommand.ExpiredLease(1, 2));
+  }
+}
