@@ -20,6 +20,7 @@ final class CommandsPage {
           "--watch-progress-millis",
           "--snapshot-distance-entries",
           "--snapshot-distance-bytes",
+          "--max-log-bytes",
           "--lease-reads",
           "--event-loops");
 

@@ -1,5 +1,6 @@
 package io.multiraft.node;
 
+import io.multiraft.node.log.NodeLogConfig;
 import io.multiraft.node.port.HostPort;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.TrustedProxies;
@@ -36,6 +37,8 @@ import java.util.Optional;
  * @param leaseReads whether leaders answer reads under a lease, without asking a quorum. Safe only
  *     if all clocks run within 5 % of real time, even when machines are suspended or migrated. Must
  *     be the same on all nodes
+ * @param maxLogBytes size of the node's log beyond which groups compact even what slow followers
+ *     need. The log never gets more than a quarter of its disk
  */
 public record NodeConfig(
     Path dataDirectory,
@@ -58,7 +61,14 @@ public record NodeConfig(
     SnapshotConfig snapshots,
     PortLimits limits,
     boolean localReadsOpen,
-    boolean leaseReads) {
+    boolean leaseReads,
+    long maxLogBytes) {
+  /** 1 GiB. */
+  public static final long DEFAULT_MAX_LOG_BYTES = NodeLogConfig.DEFAULT_MAX_LOG_BYTES;
+
+  /** A segment: the log cannot delete less. */
+  private static final long MIN_MAX_LOG_BYTES = NodeLogConfig.DEFAULT_SEGMENT_BYTES;
+
   /**
    * Checks the values, without accessing disk or network.
    *
@@ -81,6 +91,58 @@ public record NodeConfig(
     check(requestTimeoutMillis > 0, "request timeout must be positive");
     check(loopThreads >= 1, "at least one event loop is needed");
     check(applyThreads >= 1, "at least one apply thread is needed");
+    check(
+        maxLogBytes >= MIN_MAX_LOG_BYTES,
+        "the log's bound must be at least %d bytes (64 MiB), is %d"
+            .formatted(MIN_MAX_LOG_BYTES, maxLogBytes));
+  }
+
+  /** With {@link #DEFAULT_MAX_LOG_BYTES}. */
+  public NodeConfig(
+      Path dataDirectory,
+      int nodeId,
+      String name,
+      InetSocketAddress listen,
+      String advertise,
+      Optional<Path> tokenFile,
+      String clusterNamespace,
+      TrustedProxies trustedProxies,
+      boolean plaintextPeers,
+      Optional<TlsConfig> tls,
+      int electionTimeoutMillis,
+      int longestElectionTimeoutMillis,
+      int heartbeatMillis,
+      int shutdownTimeoutMillis,
+      int requestTimeoutMillis,
+      int loopThreads,
+      int applyThreads,
+      SnapshotConfig snapshots,
+      PortLimits limits,
+      boolean localReadsOpen,
+      boolean leaseReads) {
+    this(
+        dataDirectory,
+        nodeId,
+        name,
+        listen,
+        advertise,
+        tokenFile,
+        clusterNamespace,
+        trustedProxies,
+        plaintextPeers,
+        tls,
+        electionTimeoutMillis,
+        longestElectionTimeoutMillis,
+        heartbeatMillis,
+        shutdownTimeoutMillis,
+        requestTimeoutMillis,
+        loopThreads,
+        applyThreads,
+        snapshots,
+        limits,
+        localReadsOpen,
+        leaseReads,
+        DEFAULT_MAX_LOG_BYTES);
   }
 
   /**
@@ -190,6 +252,7 @@ public record NodeConfig(
     private PortLimits limits = PortLimits.DEFAULT;
     private boolean localReadsOpen;
     private boolean leaseReads;
+    private long maxLogBytes = DEFAULT_MAX_LOG_BYTES;
 
     /**
      * Leaves a processor to the log's thread and the workers. With two processors, no request then
@@ -230,6 +293,7 @@ public record NodeConfig(
       limits = config.limits;
       localReadsOpen = config.localReadsOpen;
       leaseReads = config.leaseReads;
+      maxLogBytes = config.maxLogBytes;
     }
 
     /** Sets the address to listen on. It does not change {@link #advertise}. */
@@ -362,6 +426,12 @@ public record NodeConfig(
       return this;
     }
 
+    /** Sets {@link NodeConfig#maxLogBytes}, at least 64 MiB; default 1 GiB. */
+    public Builder maxLogBytes(long bytes) {
+      maxLogBytes = bytes;
+      return this;
+    }
+
     /**
      * Builds the configuration.
      *
@@ -390,7 +460,8 @@ public record NodeConfig(
           snapshots,
           limits,
           localReadsOpen,
-          leaseReads);
+          leaseReads,
+          maxLogBytes);
     }
   }
 }

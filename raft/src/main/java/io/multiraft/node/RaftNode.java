@@ -335,6 +335,12 @@ public final class RaftNode implements AutoCloseable {
       return this;
     }
 
+    /** Sets {@link NodeConfig#maxLogBytes}, at least 64 MiB; default 1 GiB. */
+    public Builder maxLogBytes(long bytes) {
+      node.maxLogBytes(bytes);
+      return this;
+    }
+
     /** Sets {@link NodeConfig#leaseReads}, which must be the same on all nodes; default false. */
     public Builder leaseReads(boolean on) {
       node.leaseReads(on);

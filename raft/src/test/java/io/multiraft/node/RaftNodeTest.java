@@ -15,6 +15,8 @@ import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,6 +95,41 @@ class RaftNodeTest {
     assertThat(commands).containsExactly("a", "b");
     assertThat(nodes.get(0).groups()).containsExactly(group.get(0));
     assertThat(nodes.get(0).group(7)).containsSame(group.get(0));
+  }
+
+  @Test
+  void logThatReachesTheGivenBoundAsksForSnapshot() throws Exception {
+    SnapshotConfig never = SnapshotConfig.DEFAULT.withDistance(Integer.MAX_VALUE, Long.MAX_VALUE);
+    start(1, node -> node.snapshots(never).maxLogBytes(64 << 20));
+    RaftServer server = get(nodes.get(0).addGroup(7, id -> new Forgetful(), members)).server();
+
+    for (int mebibytes = 0; mebibytes < 140; mebibytes++) { // two segments are full
+      get(server.append(new byte[1 << 20]));
+    }
+
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> server.status().snapshotIndex() > 0);
+  }
+
+  private static final class Forgetful implements StateMachine {
+    @Override
+    public List<byte[]> apply(List<CommittedEntry> batch) {
+      return batch.stream().map(entry -> new byte[0]).toList();
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return new CounterMachine().snapshot();
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      in.readAllBytes();
+    }
+
+    @Override
+    public void close() {}
   }
 
   @Test

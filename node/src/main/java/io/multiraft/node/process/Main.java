@@ -2,7 +2,6 @@ package io.multiraft.node.process;
 
 import io.multiraft.node.NodeConfig;
 import io.multiraft.node.NodeVersion;
-import io.multiraft.node.SnapshotConfig;
 import io.multiraft.node.dev.DevCommand;
 import io.multiraft.node.dev.DevCommand.RunningNode;
 import io.multiraft.node.dev.GroupPorts;
@@ -20,7 +19,6 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -51,8 +49,6 @@ import picocli.CommandLine.Spec;
       "'multiraft-node single --help' tells how."
     })
 public final class Main implements Callable<Integer> {
-  private static final int SNAPSHOT_DISTANCE_ENTRIES = 20_000;
-
   @Option(
       names = "--data",
       paramLabel = "DIR",
@@ -212,25 +208,7 @@ public final class Main implements Callable<Integer> {
               + " kube-apiserver needs 5000. [MULTIRAFT_WATCH_PROGRESS_MILLIS]")
   private long watchProgressMillis;
 
-  @Option(
-      names = "--snapshot-distance-entries",
-      paramLabel = "N",
-      defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES}",
-      description =
-          "Entries after which a group takes a snapshot; default 20000. Without this option and"
-              + " --snapshot-distance-bytes, a large group waits until its log has also grown by a"
-              + " quarter of its last snapshot's size."
-              + " [MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES]")
-  private Integer snapshotDistanceEntries;
-
-  @Option(
-      names = "--snapshot-distance-bytes",
-      paramLabel = "N",
-      defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_BYTES}",
-      description =
-          "Bytes of commands after which a group takes a snapshot; default 67108864."
-              + " [MULTIRAFT_SNAPSHOT_DISTANCE_BYTES]")
-  private Long snapshotDistanceBytes;
+  @Mixin private CompactionOptions compaction;
 
   @Option(
       names = "--lease-reads",
@@ -361,7 +339,8 @@ public final class Main implements Callable<Integer> {
               .electionTimeoutMillis(electionTimeoutMillis, heartbeatMillis)
               .shutdownTimeoutMillis(shutdownTimeoutMillis)
               .requestTimeoutMillis(requestTimeoutMillis)
-              .snapshots(snapshots())
+              .snapshots(compaction.snapshots())
+              .maxLogBytes(compaction.maxLogBytes())
               .leaseReads(leaseReads);
       if (name != null && !name.isEmpty()) {
         builder.name(name);
@@ -383,16 +362,6 @@ public final class Main implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage());
     }
-  }
-
-  SnapshotConfig snapshots() {
-    SnapshotConfig fixed =
-        SnapshotConfig.DEFAULT.withDistance(
-            Objects.requireNonNullElse(snapshotDistanceEntries, SNAPSHOT_DISTANCE_ENTRIES),
-            Objects.requireNonNullElse(
-                snapshotDistanceBytes, SnapshotConfig.DEFAULT.distanceBytes()));
-    boolean isGiven = snapshotDistanceEntries != null || snapshotDistanceBytes != null;
-    return isGiven ? fixed : fixed.withGrowingDistance();
   }
 
   private EtcdServerConfig etcd(NodeConfig config) {

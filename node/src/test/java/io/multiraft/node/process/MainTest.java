@@ -2,6 +2,7 @@ package io.multiraft.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.NodeConfig;
 import io.multiraft.node.SnapshotConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,6 +39,7 @@ class MainTest {
     "--advertise=:2379, the host is missing",
     "--default-group=Team A, <group>.<namespace>",
     "--event-loops=0, at least one event loop",
+    "--max-log-bytes=4, at least 67108864 bytes",
     "--group-metrics=Team A, <group>.<namespace>",
   })
   void whatIsWrongIsNamed(String option, String cause) {
@@ -52,12 +54,12 @@ class MainTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--node-id=1, 20000, 67108864, true",
+    "--lease-reads, 20000, 67108864, true",
     "--snapshot-distance-entries=20000, 20000, 67108864, false",
     "--snapshot-distance-bytes=1000, 20000, 1000, false",
   })
   void snapshotDistanceGrowsUnlessItIsGiven(String option, int entries, long bytes, boolean grows) {
-    SnapshotConfig config = CommandLine.populateCommand(new Main(), "--data=d", option).snapshots();
+    SnapshotConfig config = configWith(option).snapshots();
 
     assertThat(config.distanceEntries()).isEqualTo(entries);
     assertThat(config.distanceBytes()).isEqualTo(bytes);
@@ -67,10 +69,19 @@ class MainTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 11})
   void nodeHasTheEventLoopsThatAreGiven(int loops) {
-    Main main = new Main();
-    new CommandLine(main).parseArgs("--data=d", "--node-id=1", "--event-loops=" + loops);
+    assertThat(configWith("--event-loops=" + loops).loopThreads()).isEqualTo(loops);
+  }
 
-    assertThat(main.config().loopThreads()).isEqualTo(loops);
+  @ParameterizedTest
+  @CsvSource({"--lease-reads, 1073741824", "--max-log-bytes=8000000000, 8000000000"})
+  void logHasTheBoundThatIsGiven(String option, long bytes) {
+    assertThat(configWith(option).maxLogBytes()).isEqualTo(bytes);
+  }
+
+  private static NodeConfig configWith(String option) {
+    Main main = new Main();
+    new CommandLine(main).parseArgs("--data=d", "--node-id=1", option);
+    return main.config();
   }
 
   private static Object valueOf(CommandLine command, String option, String... arguments) {

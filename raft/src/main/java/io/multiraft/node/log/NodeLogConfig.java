@@ -61,18 +61,17 @@ public record NodeLogConfig(
 
   /** The defaults for a disk that is large enough for them. */
   public static NodeLogConfig of(NodeIdentity identity) {
-    return of(identity, 0);
+    return of(identity, DEFAULT_MAX_LOG_BYTES, 0);
   }
 
   /**
-   * The defaults, with a smaller limit for the log on a small disk.
+   * The defaults, with this bound of the log, or a smaller one on a small disk.
    *
    * @param diskBytes size of the log's file system; 0 if unknown
    */
-  public static NodeLogConfig of(NodeIdentity identity, long diskBytes) {
+  public static NodeLogConfig of(NodeIdentity identity, long boundBytes, long diskBytes) {
     long forLogBytes = Math.max(0, diskBytes - DEFAULT_RESERVE_BYTES) / LOGS_PART_OF_DISK;
-    long maxLogBytes =
-        diskBytes <= 0 ? DEFAULT_MAX_LOG_BYTES : Math.min(DEFAULT_MAX_LOG_BYTES, forLogBytes);
+    long maxLogBytes = diskBytes <= 0 ? boundBytes : Math.min(boundBytes, forLogBytes);
     return new NodeLogConfig(
         identity,
         DEFAULT_SEGMENT_BYTES,

@@ -161,7 +161,8 @@ public final class MultiraftNode {
             config.loopThreads(), threads.eventLoops(), threads.daemons("resolver"));
     closeSteps.push(transport::close);
     long recoveryStart = System.nanoTime();
-    NodeLogConfig logConfig = NodeLogConfig.of(identity, files.totalBytes(config.dataDirectory()));
+    NodeLogConfig logConfig =
+        NodeLogConfig.of(identity, config.maxLogBytes(), files.totalBytes(config.dataDirectory()));
     NodeLog log =
         NodeLog.open(
             files,
