@@ -62,6 +62,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   private static final int REQUEST_TIMEOUT_MILLIS = 1_000;
   private static final int LOOPS = 2;
   private static final int SEGMENT_BYTES = 16 << 10;
+  static final long MAX_LOG_BYTES = 4 * SEGMENT_BYTES;
   private static final long CACHE_BYTES = 512;
   private static final long RESERVE_BYTES = 1 << 20;
   private static final SnapshotConfig SNAPSHOTS =
@@ -87,6 +88,10 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     Iterable<Integer> groupIds();
 
     PortMetrics metrics();
+
+    default long maxLogBytes() {
+      return MAX_LOG_BYTES;
+    }
 
     /** Whether a frame that a node sends is lost, and nothing else on its connection. */
     default boolean isLost(Frame frame) {
@@ -489,14 +494,14 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
       try (NodeIdentity identity =
           NodeIdentity.open(files, DIRECTORY, node.id, node::newIncarnation)) {
         SimulatedDrive drive = new SimulatedDrive(node.world, node.clock, node);
-        openLog(files, identity, drive, failure -> {});
+        node.openLog(files, identity, drive, failure -> {});
         last = identity.boots().get(0);
       }
     }
     return last;
   }
 
-  private static NodeLog openLog(
+  private NodeLog openLog(
       SimulatedFiles files, NodeIdentity identity, LogDriver drive, Consumer<Throwable> onFatal)
       throws IOException {
     NodeLogConfig config =
@@ -506,7 +511,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
             1 << 20,
             CACHE_BYTES,
             4 * CACHE_BYTES,
-            4 * SEGMENT_BYTES,
+            environment.maxLogBytes(),
             RESERVE_BYTES);
     return NodeLog.open(files, DIRECTORY, config, drive, onFatal);
   }

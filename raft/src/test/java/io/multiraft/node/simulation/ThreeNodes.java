@@ -8,15 +8,18 @@ import io.multiraft.node.port.shared.PortMetrics;
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.wire.Frame;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/** Three nodes with one group, without faults except for frames that a test drops. */
+/** Three nodes that start with one group, without faults except for frames that a test drops. */
 final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener {
   static final long ELECTION_NANOS = SimulatedNode.ELECTION_TIMEOUT_MILLIS * World.MILLI;
 
@@ -32,6 +35,7 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
   Predicate<Frame> dropped = frame -> false;
 
   private final boolean statesOnDisk;
+  private final long maxLogBytes;
   private long lastValue;
 
   ThreeNodes() throws IOException {
@@ -39,7 +43,12 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
   }
 
   ThreeNodes(boolean statesOnDisk) throws IOException {
+    this(statesOnDisk, SimulatedNode.MAX_LOG_BYTES);
+  }
+
+  ThreeNodes(boolean statesOnDisk, long maxLogBytes) throws IOException {
     this.statesOnDisk = statesOnDisk;
+    this.maxLogBytes = maxLogBytes;
     Map<Integer, NodeRef> refs = new TreeMap<>();
     for (int id = 1; id <= 3; id++) {
       nodes.put(id, new SimulatedNode(id, this));
@@ -52,6 +61,35 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
     run(10 * ELECTION_NANOS);
   }
 
+  /** Adds groups until there are so many, and lets node 1 lead them all. */
+  void leadGroupsOnFirstNode(int count) {
+    List<ServerConfig> members =
+        nodes.values().stream()
+            .map(node -> ServerConfig.voter(node.id(), node.endpoint(), node.ref().toAux()))
+            .toList();
+    List<GroupSpec> specs =
+        IntStream.rangeClosed(2, count)
+            .mapToObj(
+                id ->
+                    new GroupSpec(
+                        id,
+                        "uid-" + id,
+                        "g" + id,
+                        "default",
+                        "Delete",
+                        GroupSpec.Mode.BOOTSTRAP,
+                        0,
+                        members))
+            .toList();
+    nodes.values().forEach(node -> node.groups().add(specs));
+    idle(100);
+    IntStream.rangeClosed(1, count)
+        .forEach(
+            id ->
+                nodes.get(1).groups().byId(id).orElseThrow().transferLeadership(OptionalInt.of(1)));
+    idle(50);
+  }
+
   RaftServer member(int node) {
     return nodes.get(node).groups().byId(1).orElseThrow();
   }
@@ -62,6 +100,11 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
         .filter(member -> ReplicaInspector.core(member).role() == Role.LEADER)
         .findFirst()
         .orElseThrow();
+  }
+
+  /** Lets time pass without writes. */
+  void idle(int tenthsOfElectionTimeout) {
+    run(tenthsOfElectionTimeout * ELECTION_NANOS / 10, Set.of());
   }
 
   /** Lets time pass, in which the group has always something to do. */
@@ -91,6 +134,11 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
   @Override
   public boolean keepsStateOnDisk(int groupId, int nodeId) {
     return statesOnDisk;
+  }
+
+  @Override
+  public long maxLogBytes() {
+    return maxLogBytes;
   }
 
   @Override
