@@ -1,6 +1,7 @@
 package io.multiraft.node.etcd;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
+import at.favre.lib.crypto.bcrypt.IllegalBCryptFormatException;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -29,6 +30,11 @@ final class Passwords {
   /** A bcrypt hash of cost 4 to 12. Each step doubles the time for which a login takes a thread. */
   private static final Pattern ACCEPTED_HASH =
       Pattern.compile("\\$2[aby]\\$(0[4-9]|1[0-2])\\$[./A-Za-z0-9]{53}");
+
+  /**
+   * An imported hash may have any cost up to 31, which takes days to check. This one takes seconds.
+   */
+  private static final int MAX_CHECKED_COST = 16;
 
   private static final int IDLE_SECONDS = 10;
 
@@ -94,12 +100,30 @@ final class Passwords {
     }
   }
 
-  /** Returns whether this is the password with the hash. */
+  /** Returns whether this is the password with the hash; fails with the status for the client. */
   CompletableFuture<Boolean> matches(String password, ByteString hash) {
+    int cost = cost(hash);
+    if (cost > MAX_CHECKED_COST) {
+      return CompletableFuture.failedFuture(
+          Status.FAILED_PRECONDITION
+              .withDescription(
+                  "the user's password has bcrypt cost %d, above the limit of %d; change the password"
+                      .formatted(cost, MAX_CHECKED_COST))
+              .asRuntimeException());
+    }
     byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
     return bytes.length > MAX_BYTES
         ? CompletableFuture.completedFuture(false)
         : run(() -> BCrypt.verifyer().verify(bytes, hash.toByteArray()).verified);
+  }
+
+  /** Returns 0 if this is not a bcrypt hash, which no password matches. */
+  private static int cost(ByteString hash) {
+    try {
+      return BCrypt.Version.VERSION_2A.parser.parse(hash.toByteArray()).cost;
+    } catch (IllegalBCryptFormatException | IllegalArgumentException e) {
+      return 0;
+    }
   }
 
   private <T> CompletableFuture<T> run(Supplier<T> work) {

@@ -3,6 +3,7 @@ package io.multiraft.node.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -48,6 +49,30 @@ class PasswordsTest {
           assertThat(passwords.matches(password, stored).join()).as(password).isTrue();
           assertThat(passwords.matches("other", stored).join()).as(password).isFalse();
         });
+  }
+
+  /** etcd may have run with a {@code --bcrypt-cost} above what a client may set here. */
+  @Test
+  void checksImportedHashOfHigherCost() {
+    byte[] hash = BCrypt.withDefaults().hash(13, "secret".getBytes(StandardCharsets.UTF_8));
+    assertThat(passwords.matches("secret", ByteString.copyFrom(hash)).join()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"$2a$17$", "$2x$20$", "$2y$31$"})
+  void refusesToCheckTooCostlyHash(String prefix) {
+    CompletableFuture<Boolean> login =
+        passwords.matches("secret", ByteString.copyFromUtf8(prefix + SALT_AND_DIGEST));
+    assertThat(login).isCompletedExceptionally();
+    assertThatThrownBy(login::join)
+        .hasMessageContaining("FAILED_PRECONDITION")
+        .hasMessageContaining("bcrypt cost " + prefix.substring(4, 6))
+        .hasMessageContaining("change the password");
+  }
+
+  @Test
+  void malformedHashMatchesNoPassword() {
+    assertThat(passwords.matches("secret", ByteString.copyFromUtf8("x")).join()).isFalse();
   }
 
   private static String base64(String hash) {
