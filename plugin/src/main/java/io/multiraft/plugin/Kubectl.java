@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class Kubectl {
   private static final int REQUEST_TIMEOUT_SECONDS = 20;
   private static final int PROCESS_TIMEOUT_SECONDS = 120;
+  private static final int MAX_ERROR_CHARS = 16_384;
   private static final String SERVER_PREFIX = "Error from server( \\(\\w+\\))?: ";
 
   private final String program;
@@ -96,7 +99,7 @@ final class Kubectl {
     call.add("--request-timeout=" + requestTimeoutSeconds + "s");
     Process process = start(call, input);
     try (InputStream out = process.getInputStream()) {
-      CompletableFuture<String> error = CompletableFuture.supplyAsync(() -> readErrors(process));
+      CompletableFuture<String> error = readErrors(process);
       byte[] output = out.readAllBytes();
       if (!process.waitFor(PROCESS_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new CommandFailure(
@@ -155,13 +158,30 @@ final class Kubectl {
     }
   }
 
-  /** Reads the error stream of a process until it ends. */
-  static String readErrors(Process process) {
-    try {
-      return new String(process.getErrorStream().readAllBytes(), UTF_8);
+  /**
+   * Reads the error stream of a process until it ends, and keeps its end. Has a thread of its own,
+   * since a few watches would fill a shared pool.
+   */
+  static CompletableFuture<String> readErrors(Process process) {
+    CompletableFuture<String> errors = new CompletableFuture<>();
+    Thread reader = new Thread(() -> errors.complete(tail(process)), "errors of kubectl");
+    reader.setDaemon(true);
+    reader.start();
+    return errors;
+  }
+
+  private static String tail(Process process) {
+    StringBuilder text = new StringBuilder();
+    try (Reader in = new InputStreamReader(process.getErrorStream(), UTF_8)) {
+      char[] buffer = new char[MAX_ERROR_CHARS];
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        text.append(buffer, 0, read);
+        text.delete(0, Math.max(0, text.length() - MAX_ERROR_CHARS));
+      }
     } catch (IOException e) {
-      return ""; // the process was killed
+      // the process was killed
     }
+    return text.toString();
   }
 
   private static Output mustSucceed(Output output) {

@@ -111,8 +111,7 @@ final class PodLog {
     Process process = kubectl.start(call);
     try (BufferedReader in =
         new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8))) {
-      CompletableFuture<String> error =
-          CompletableFuture.supplyAsync(() -> Kubectl.readErrors(process));
+      CompletableFuture<String> error = Kubectl.readErrors(process);
       select(in, lines);
       if (process.waitFor() != 0) {
         throw new CommandFailure(

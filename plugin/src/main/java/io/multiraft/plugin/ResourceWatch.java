@@ -99,8 +99,7 @@ final class ResourceWatch implements AutoCloseable {
     call.addAll(List.of("--watch", "--output-watch-events", "-o", "json"));
     Process started = kubectl.start(call);
     process = started;
-    CompletableFuture<String> error =
-        CompletableFuture.supplyAsync(() -> Kubectl.readErrors(started));
+    CompletableFuture<String> error = Kubectl.readErrors(started);
     try (MappingIterator<JsonNode> events =
         new ObjectMapper().readerFor(JsonNode.class).readValues(started.getInputStream())) {
       while (closed.getCount() > 0 && events.hasNextValue()) {

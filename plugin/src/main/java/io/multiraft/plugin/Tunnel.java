@@ -67,7 +67,7 @@ final class Tunnel implements AutoCloseable {
       String why =
           e instanceof TimeoutException
               ? "no response within " + OPEN_TIMEOUT_SECONDS + " s"
-              : Kubectl.readableError(Kubectl.readErrors(forward));
+              : Kubectl.readableError(Kubectl.readErrors(forward).join());
       throw new CommandFailure("Cannot forward a port to " + pod.name() + ": " + why, e);
     } catch (InterruptedException e) {
       end(forward, atExit);
