@@ -52,6 +52,7 @@ final class Tunnel implements AutoCloseable {
                 "--address=127.0.0.1",
                 "pod/" + pod.name(),
                 ":" + pod.port()));
+    CompletableFuture<String> errors = Kubectl.readErrors(forward);
     CompletableFuture<Integer> port = new CompletableFuture<>();
     Thread reader = new Thread(() -> read(forward, port), "port-forward " + pod.name());
     reader.setDaemon(true);
@@ -63,11 +64,12 @@ final class Tunnel implements AutoCloseable {
       return new Tunnel(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), local), forward, atExit);
     } catch (ExecutionException | TimeoutException e) {
-      end(forward, atExit);
       String why =
           e instanceof TimeoutException
               ? "no response within " + OPEN_TIMEOUT_SECONDS + " s"
-              : Kubectl.readableError(Kubectl.readErrors(forward).join());
+              : Kubectl.readableError(
+                  errors.completeOnTimeout("", OPEN_TIMEOUT_SECONDS, TimeUnit.SECONDS).join());
+      end(forward, atExit); // closes the error stream
       throw new CommandFailure("Cannot forward a port to " + pod.name() + ": " + why, e);
     } catch (InterruptedException e) {
       end(forward, atExit);
