@@ -97,6 +97,7 @@ public final class KubectlRaft implements Runnable {
   static CommandLine commandLine(String kubectl, Supplier<Optional<Terminal>> terminal) {
     return new CommandLine(new KubectlRaft(kubectl, terminal))
         .setUsageHelpAutoWidth(true)
+        .setExpandAtFiles(false) // connect passes arguments on
         .registerConverter(
             DocumentOption.Format.class, word -> choice(word, DocumentOption.Format.values()))
         .registerConverter(LoadOrder.class, word -> choice(word, LoadOrder.values()))
