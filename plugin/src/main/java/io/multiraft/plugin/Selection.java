@@ -3,10 +3,17 @@ package io.multiraft.plugin;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Finds resources by the names that users type, and lists the existing ones if there is none. */
 final class Selection {
   private static final int MAX_NAMES = 8;
+
+  /** Kinds as kubectl accepts and prints them before a name. */
+  private static final Pattern KIND =
+      Pattern.compile(
+          "(rg|rgrp|raftgroups?|rcl|raftclusters?|po|pods?|nodes?)(\\..+)?/",
+          Pattern.CASE_INSENSITIVE);
 
   private Selection() {}
 
@@ -33,7 +40,12 @@ final class Selection {
 
   private static <T> T find(
       String what, String written, Collection<T> all, Function<T, String> nameOf) {
-    String name = written.substring(written.lastIndexOf('/') + 1);
+    int start = written.lastIndexOf('/') + 1;
+    if (start > 0 && !KIND.matcher(written.substring(0, start)).matches()) {
+      throw new CommandFailure(
+          "%s is not the name of a %s. To choose a namespace, use -n.".formatted(written, what));
+    }
+    String name = written.substring(start);
     return all.stream()
         .filter(one -> nameOf.apply(one).equals(name))
         .findFirst()

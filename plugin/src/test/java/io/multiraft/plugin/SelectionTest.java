@@ -26,6 +26,16 @@ class SelectionTest {
     assertThat(Selection.node(resources, "demo-3")).isSameAs(PODS.get(3));
   }
 
+  /** The node of that name in the current namespace is another one. */
+  @Test
+  void refusesANamespaceBeforeTheName() {
+    Resources resources = new Resources(List.of(), List.of(), PODS);
+    assertThatThrownBy(() -> Selection.node(resources, "staging/demo-3"))
+        .hasMessage("staging/demo-3 is not the name of a Node. To choose a namespace, use -n.");
+    assertThatThrownBy(() -> Selection.group(resources, "raftgroup.multiraft.io/team-a"))
+        .hasMessageStartingWith("RaftGroup team-a not found");
+  }
+
   @Test
   void listsExistingNamesIfNoneMatches() {
     Resources resources = new Resources(List.of(), List.of(), PODS);
