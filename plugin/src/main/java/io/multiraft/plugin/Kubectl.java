@@ -13,6 +13,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -83,6 +84,13 @@ final class Kubectl {
             List.of("create", "-f", "-"),
             REQUEST_TIMEOUT_SECONDS,
             resource.toString().getBytes(UTF_8)));
+  }
+
+  /** The current context of the kubeconfig; empty if there is none. */
+  Optional<String> currentContext() {
+    Output output = run(List.of("config", "current-context"));
+    String name = new String(output.out(), UTF_8).strip();
+    return output.exitCode() == 0 && !name.isEmpty() ? Optional.of(name) : Optional.empty();
   }
 
   /** Runs kubectl and returns its output, also if it fails. */

@@ -127,8 +127,21 @@ public final class KubectlRaft implements Runnable {
     throw new CommandLine.ParameterException(spec.commandLine(), "Missing command");
   }
 
-  /** Runs kubectl with the context and kubeconfig that the user chose. */
+  /**
+   * Runs kubectl with the context and kubeconfig that the user chose. Keeps the context that is
+   * current now, since the user may switch to another cluster while a command runs.
+   */
   Kubectl kubectl() {
+    List<String> options = chosenOptions();
+    if (context == null) {
+      new Kubectl(kubectl, options)
+          .currentContext()
+          .ifPresent(current -> options.add("--context=" + current));
+    }
+    return new Kubectl(kubectl, options);
+  }
+
+  private List<String> chosenOptions() {
     List<String> options = new ArrayList<>();
     if (context != null) {
       options.add("--context=" + context);
@@ -136,7 +149,7 @@ public final class KubectlRaft implements Runnable {
     if (kubeconfig != null) {
       options.add("--kubeconfig=" + kubeconfig);
     }
-    return new Kubectl(kubectl, options);
+    return options;
   }
 
   /** Empty if the output goes to a file or a pipe. */

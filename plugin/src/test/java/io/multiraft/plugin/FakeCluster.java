@@ -35,6 +35,7 @@ final class FakeCluster implements AutoCloseable {
       #!/bin/sh
       cd "$(dirname "$0")" && echo "$*" >>calls
       case "$*" in
+        config*current-context*) exec cat context.txt ;;
         *--follow*) echo $$ >>followers; cat "$2.new"; exec sleep 60 ;;
         logs*--previous*) echo 'previous terminated container "node" not found' >&2; exit 1 ;;
         logs*) exec cat "$2.log" ;;
@@ -204,6 +205,12 @@ final class FakeCluster implements AutoCloseable {
   /** Sets what {@code kubectl} prints. */
   void write(String file, String content) throws IOException {
     Files.writeString(directory.resolve(file), content);
+  }
+
+  /** Changes what {@code kubectl} prints of the RaftCluster and the RaftGroups. */
+  void replaceInResources(String text, String replacement) throws IOException {
+    String resources = Files.readString(directory.resolve("resources.json"));
+    write("resources.json", resources.replace(text, replacement));
   }
 
   Path kubectl() {
