@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -150,6 +151,13 @@ public final class KubectlRaft implements Runnable {
       options.add("--kubeconfig=" + kubeconfig);
     }
     return options;
+  }
+
+  /** Options for a printed kubectl command, so that it reaches this namespace of this cluster. */
+  String shellOptions(String inNamespace) {
+    return Stream.concat(Stream.of("--namespace=" + inNamespace), chosenOptions().stream())
+        .map(word -> word.matches("[-\\w=:/.@]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" "));
   }
 
   /** Empty if the output goes to a file or a pipe. */

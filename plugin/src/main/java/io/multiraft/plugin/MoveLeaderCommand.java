@@ -49,11 +49,12 @@ final class MoveLeaderCommand implements Runnable {
       throw new CommandFailure(
           "%1$s has %2$s as preferred leader (spec.placement), so the operator would undo this."
                   .formatted(group.name(), group.preferredLeader())
-              + " Change the preference instead: kubectl patch rg/%s --type=merge -p '%s'"
+              + " Change the preference instead: kubectl patch rg/%s --type=merge -p '%s' %s"
                   .formatted(
                       group.name(),
                       "{\"spec\":{\"placement\":{\"preferredLeader\":\"%s\",\"preferredLeaders\":null}}}"
-                          .formatted(wanted.map(Pod::name).orElse("NODE"))));
+                          .formatted(wanted.map(Pod::name).orElse("NODE")),
+                      raft.shellOptions(group.namespace())));
     }
     Cluster cluster = resources.clusterOf(group);
     List<Pod> pods = resources.podsOf(cluster);
