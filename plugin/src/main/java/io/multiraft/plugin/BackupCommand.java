@@ -1,14 +1,20 @@
 package io.multiraft.plugin;
 
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
 import io.multiraft.plugin.Resources.Cluster;
 import io.multiraft.plugin.Resources.Group;
 import io.multiraft.plugin.Resources.Member;
 import io.multiraft.plugin.Resources.Pod;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -39,7 +45,7 @@ final class BackupCommand implements Callable<Integer> {
   private Path file;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
     Kubectl kubectl = raft.kubectl();
     Resources here = Resources.read(kubectl, raft.scope());
     Group group = Selection.group(here, name);
@@ -53,20 +59,44 @@ final class BackupCommand implements Callable<Integer> {
             .orElseThrow(
                 () -> new CommandFailure("No node with a member of " + group.name() + " is ready"));
     Path target = file == null ? Path.of(group.name() + ".backup") : file;
-    // The file gets its name only once it is complete.
-    Path unfinished = target.resolveSibling(target.getFileName() + ".part");
+    if (Files.exists(target, NOFOLLOW_LINKS) && !Files.isRegularFile(target, NOFOLLOW_LINKS)) {
+      throw new CommandFailure(target + " is a directory, link or device. Name a file with -o.");
+    }
     try (NodeApi api = NodeApi.open(kubectl, pod, Credentials.of(kubectl, cluster))) {
-      long bytes;
-      try (OutputStream out = Files.newOutputStream(unfinished)) {
-        bytes = api.backup(group.groupId(), group.uid(), out);
-      }
-      Files.move(unfinished, target, StandardCopyOption.REPLACE_EXISTING);
+      long bytes = write(api, group, target);
       spec.commandLine()
           .getOut()
           .printf("Wrote %s: %,d bytes from %s%n", target, bytes, pod.name());
       return 0;
+    } catch (IOException e) {
+      throw new CommandFailure("Cannot write %s: %s".formatted(target, reason(e)), e);
+    }
+  }
+
+  /** The file gets its name only once it is complete and on disk. Only its owner can read it. */
+  private static long write(NodeApi api, Group group, Path target) throws IOException {
+    Path unfinished =
+        Files.createTempFile(
+            target.toAbsolutePath().getParent(), target.getFileName() + ".", ".part");
+    unfinished.toFile().deleteOnExit(); // for Ctrl-C
+    try {
+      long bytes;
+      try (FileChannel out = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
+        bytes = api.backup(group.groupId(), group.uid(), Channels.newOutputStream(out));
+        out.force(true);
+      }
+      Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+      return bytes;
     } finally {
       Files.deleteIfExists(unfinished);
     }
+  }
+
+  /** The messages of these two exceptions are only the path. */
+  private static String reason(IOException e) {
+    if (e instanceof NoSuchFileException) {
+      return "no such directory";
+    }
+    return e instanceof AccessDeniedException ? "permission denied" : CommandFailure.describe(e);
   }
 }
