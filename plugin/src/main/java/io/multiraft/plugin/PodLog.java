@@ -26,7 +26,6 @@ final class PodLog {
   /** What kubectl puts before each line. */
   private static final Pattern TIME = Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT\\S+) (.*)");
 
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\t]]");
   private static final long RETRY_MILLIS = 2_000;
 
   /**
@@ -150,7 +149,7 @@ final class PodLog {
         isSelected = group.matcher(text).find();
       }
       if (isSelected) {
-        lines.accept(new Line(entryTime, source, CONTROL.matcher(text).replaceAll("?")));
+        lines.accept(new Line(entryTime, source, TextStyle.printable(text)));
       }
     }
   }

@@ -85,7 +85,8 @@ final class StatusTree {
 
   private static TreeNode problem(Problem problem) {
     TextStyle style = problem.condition().equals("Healthy") ? TextStyle.BAD : TextStyle.BUSY;
-    return TreeNode.leaf(style.on(problem.reason()) + "  " + problem.message());
+    return TreeNode.leaf(
+        style.on(problem.reason()) + "  " + TextStyle.printable(problem.message()));
   }
 
   private static String node(NodeStatus node, int width) {
@@ -179,7 +180,8 @@ final class StatusTree {
                     + (one.role().equals("leader") ? TextStyle.NAME : TextStyle.FAINT)
                         .on(one.role(), roleWidth)
                     + "  "
-                    + (one.healthy() ? TextStyle.GOOD : TextStyle.BAD).on(one.state()))
+                    + (one.healthy() ? TextStyle.GOOD : TextStyle.BAD)
+                        .on(TextStyle.printable(one.state())))
         .map(TreeNode::leaf)
         .toList();
   }

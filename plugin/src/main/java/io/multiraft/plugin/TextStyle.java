@@ -1,5 +1,6 @@
 package io.multiraft.plugin;
 
+import java.util.regex.Pattern;
 import picocli.CommandLine.Help.Ansi;
 
 /** Colours on a terminal; none in files and pipes, or if NO_COLOR is set. */
@@ -12,10 +13,17 @@ enum TextStyle {
 
   private static final String ESCAPE = "\u001b[";
 
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\t]]");
+
   private final String code;
 
   TextStyle(String code) {
     this.code = code;
+  }
+
+  /** Replaces the characters of foreign text that a terminal would take for commands. */
+  static String printable(String text) {
+    return CONTROL.matcher(text).replaceAll("?");
   }
 
   String on(String text) {

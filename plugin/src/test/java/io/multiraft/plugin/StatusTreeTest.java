@@ -91,6 +91,26 @@ class StatusTreeTest {
     return new Node(id, "demo-" + (id - 1), "1", 1, id == 1 ? 1 : 0, drained);
   }
 
+  /** Messages quote what other users have written into their resources. */
+  @Test
+  void printsNoControlCharactersOfMessages() {
+    Condition problem = new Condition("Healthy", false, "Failed", "a\u001b[2Jb\u009b2Jc\rd");
+    NodeReports nodes =
+        new NodeReports(
+            Map.of(
+                "demo-0",
+                new NodeReports.Report(node(1, false), List.of(replica("team-a", 1, 9, null))),
+                "demo-1",
+                new NodeReports.Report(
+                    node(2, false), List.of(replica("team-a", 2, 9, "e\u001b[2Jf")))),
+            List.of());
+    ClusterStatus status =
+        ClusterHealth.of(
+            cluster(), List.of(pod(0, "")), List.of(group("team-a", "demo-0", problem)), nodes);
+    assertThat(String.join("\n", new StatusTree(status, true).draw().lines()))
+        .contains("Failed  a?[2Jb?2Jc?d", "failed: e?[2Jf");
+  }
+
   @Test
   void prefersReportsOfNodesToTheOperatorsStatus() {
     NodeReports nodes =
