@@ -40,6 +40,7 @@ final class BundleCollector {
   }
 
   void run() throws IOException {
+    resources.clusters().forEach(this::redactToken);
     bundle.add("versions.txt", () -> output(List.of("version"), List.of()));
     for (String kind : KINDS) {
       bundle.add(
@@ -48,6 +49,14 @@ final class BundleCollector {
     addOperator();
     for (Cluster cluster : resources.clusters()) {
       addCluster(cluster);
+    }
+  }
+
+  private void redactToken(Cluster cluster) {
+    try {
+      bundle.redact(Credentials.of(kubectl, cluster).token());
+    } catch (CommandFailure e) {
+      // The cluster's status.txt says why its Secrets cannot be read.
     }
   }
 
@@ -103,9 +112,7 @@ final class BundleCollector {
   }
 
   private void addNode(Cluster cluster, Pod pod, String file) throws IOException {
-    Credentials credentials = Credentials.of(kubectl, cluster);
-    bundle.redact(credentials.token());
-    try (NodeApi api = NodeApi.open(kubectl, pod, credentials)) {
+    try (NodeApi api = NodeApi.open(kubectl, pod, Credentials.of(kubectl, cluster))) {
       bundle.add(file + "-node.json", () -> api.get("/v1/node"));
       bundle.add(file + "-groups.json", () -> api.get("/v1/groups"));
       bundle.add(file + "-metrics.txt", () -> api.get("/metrics"));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,18 @@ class BundleTest {
       assertThat(text(zip, "log.txt")).isEqualTo("Bearer (hidden) was refused");
       assertThat(text(zip, "missing.txt")).isEqualTo("node.json: demo-0 does not answer\n");
       assertThat(zip.getEntry("node.json")).isNull();
+    }
+  }
+
+  @Test
+  void redactsTheTokenInEveryLog() throws IOException {
+    Path file = directory.resolve("bundle.zip");
+    try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
+      cluster.write("demo-0.log", "Bearer secret");
+      assertThat(cluster.run("bundle", "-o", file.toString()).exitCode()).isZero();
+    }
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      assertThat(text(zip, "demo/demo-0.log")).isEqualTo("Bearer (hidden)");
     }
   }
 
