@@ -249,6 +249,27 @@ class PageIT {
     Pictures.keep(page, "keys-narrow");
   }
 
+  /** A text area turns every line end into a line feed. */
+  @Test
+  void keepsTheLineEndsOfAnEditedValue() throws Exception {
+    open(1, 1);
+    cluster.put("mixed", "one\r\ntwo\n".getBytes(StandardCharsets.UTF_8));
+    cluster.put("windows", "a\r\nb\r\n".getBytes(StandardCharsets.UTF_8));
+    page.click(ROW);
+    page.click("[data-tab=keys]");
+    clickKey("windows");
+    page.click(".value .actions button");
+    page.eval("document.querySelector('.value textarea').value += 'edited'");
+    page.click(".value .actions .primary");
+    page.click("#dialog [type=submit]");
+    awaitText(".value pre", "edited");
+    assertThat(page.eval("document.querySelector('.value pre').textContent").asText())
+        .isEqualTo("a\r\nb\r\nedited");
+    clickKey("mixed");
+    awaitText(".value pre", "two");
+    assertThat(page.text(".value .actions")).isEqualTo("Delete");
+  }
+
   @Test
   void showsChangesThatArriveWhileItReadsOthers() throws Exception {
     open(1, 1);

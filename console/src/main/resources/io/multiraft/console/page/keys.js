@@ -300,7 +300,7 @@ export class Keys {
       el("header", {},
         el("h3", {}, toName(decode(key))),
         this.#readOnly ? null : el("div", {class: "actions"},
-          text === null ? null : el("button", {type: "button", onclick: () => this.#edit(stored, text)}, "Edit"),
+          text === null || !lineEnd(text) ? null : el("button", {type: "button", onclick: () => this.#edit(stored, text)}, "Edit"),
           el("button", {type: "button", onclick: () => this.#delete(stored)}, "Delete"))),
       el("p", {class: "facts"}, facts.filter(Boolean).join(" · ")),
       el("pre", {tabindex: 0}, content));
@@ -318,7 +318,7 @@ export class Keys {
     const area = el("textarea", {spellcheck: "false", "aria-label": "Value"});
     area.value = text;
     const save = async () => {
-      const value = toBytes(area.value);
+      const value = toBytes(area.value.replaceAll("\n", lineEnd(text)));
       const answer = await ask({title: "Replace the value?", confirm: "Put", text: [
         `Writes ${size(value.length)} to ${toName(decode(stored.key))}, replacing version ${count(stored.version)}.`,
         "Nothing is written if somebody else has changed it meanwhile."]});
@@ -356,6 +356,12 @@ export class Keys {
     const value = encode(toBytes(answer.get("value").replaceAll("\r\n", "\n")));
     if (await attempt("Writing…", () => post([...this.#path, "put"], {key, value, expected: 0}), `Written ${answer.get("key")}`)) this.#show(key);
   }
+}
+
+// How the lines of a text end, which a text area forgets; null if that cannot be restored.
+function lineEnd(text) {
+  if (!text.includes("\r")) return "\n";
+  return /[\r\n]/.test(text.replaceAll("\r\n", "")) ? null : "\r\n";
 }
 
 // Puts elements in order and removes others. What is at its place is not touched, as it may have the focus.
