@@ -2,7 +2,6 @@ package io.multiraft.console.keys;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.multiraft.console.http.CallException;
 import io.multiraft.console.http.JsonCalls;
 import io.multiraft.console.source.ClusterSource;
 import io.multiraft.console.source.GroupRef;
@@ -60,10 +59,15 @@ final class EtcdGateway {
   private <T> T call(String path, Object request, Class<T> answer) throws IOException {
     IOException first = new IOException("no node of the group is known");
     for (KnownNode node : nodes) {
+      HttpURLConnection connection;
       try {
-        return JsonCalls.call(source.etcd(node, group, path), "POST", request, answer);
-      } catch (CallException e) {
-        throw e;
+        connection = source.etcd(node, group, path);
+      } catch (IOException e) { // no pod or no tunnel; nothing was sent
+        first = e;
+        continue;
+      }
+      try {
+        return JsonCalls.call(connection, "POST", request, answer);
       } catch (java.net.ConnectException | java.net.NoRouteToHostException e) {
         first = e;
       }

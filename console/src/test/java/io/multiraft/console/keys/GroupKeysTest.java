@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.console.FakeCluster;
 import io.multiraft.console.http.CallException;
+import io.multiraft.console.source.ClusterSource;
 import io.multiraft.console.source.GroupRef;
 import io.multiraft.console.source.KnownNode;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +80,26 @@ class GroupKeysTest {
     }
     assertThat(keys.list(ALL, ALL).entries()).hasSize(200);
     assertThat(list("")).hasSize(450).doesNotHaveDuplicates().allMatch(one -> one.endsWith("/ 2"));
+  }
+
+  @Test
+  void usesTheNextNodeIfThereIsNoWayToTheFirst() throws Exception {
+    KnownNode gone = new KnownNode(2, "node-2", "has no pod");
+    ClusterSource source =
+        (ClusterSource)
+            Proxy.newProxyInstance(
+                ClusterSource.class.getClassLoader(),
+                new Class<?>[] {ClusterSource.class},
+                (proxy, method, arguments) -> {
+                  if (gone.equals(arguments[0])) {
+                    throw new IOException("has no pod");
+                  }
+                  return method.invoke(cluster.source(), arguments);
+                });
+    cluster.put("a", bytes("1"));
+    GroupRef group = new GroupRef(1, "uid", "default", "team-a");
+    List<KnownNode> nodes = List.of(gone, new KnownNode(1, "node-1", ""));
+    assertThat(new GroupKeys(source, group, nodes).get(bytes("a"))).isPresent();
   }
 
   @Test
