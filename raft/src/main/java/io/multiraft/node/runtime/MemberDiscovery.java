@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Finds the node ids of the members that start a group. Waits until every node has answered, and
@@ -76,11 +77,13 @@ public final class MemberDiscovery {
   public static CompletableFuture<List<ServerConfig>> members(
       int groupId, List<CompletableFuture<GroupReport>> reports) {
     CompletableFuture<List<ServerConfig>> found = new CompletableFuture<>();
-    for (CompletableFuture<GroupReport> report : reports) {
-      report.thenAccept(
-          said -> said.group().ifPresent(group -> found.complete(group.config().servers())));
-    }
-    CompletableFuture.allOf(reports.toArray(CompletableFuture[]::new))
+    Consumer<GroupReport> check =
+        said -> said.group().ifPresent(group -> found.complete(group.config().servers()));
+    // waits for the checks, not the reports: dependents of a future run in any order
+    CompletableFuture.allOf(
+            reports.stream()
+                .map(report -> report.thenAccept(check))
+                .toArray(CompletableFuture[]::new))
         .whenComplete(
             (all, failure) ->
                 found.completeExceptionally( // no effect if a node has reported the group
