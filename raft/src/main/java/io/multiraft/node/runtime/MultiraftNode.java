@@ -66,6 +66,10 @@ public final class MultiraftNode {
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private final Deque<Step> closeSteps = new ArrayDeque<>();
   private final MeterRegistry registry;
+
+  /** Not this object's monitor: a shutdown holds that while it waits for the event loops. */
+  private final Object peerClientLock = new Object();
+
   private SocketTransport transport;
   private RaftClient peerClient;
   private Optional<NodeTls> tls = Optional.empty();
@@ -202,6 +206,7 @@ public final class MultiraftNode {
     probes = new NodeMonitoring(groups, log, () -> failure().map(MultiraftNode::describe));
     NodeMetrics.bind(registry, groups, log, config.dataDirectory().toFile());
     openPort(identity, portMetrics);
+    closeSteps.push(() -> peerClient().close()); // even if unused: none can be created later
     if (failure().isPresent()) { // it may not have reached the groups
       throw new IOException(describe(failure().get()), failure().get());
     }
@@ -314,13 +319,14 @@ public final class MultiraftNode {
   }
 
   /** Returns a client for asking other nodes about their groups, with this node's certificate. */
-  public synchronized RaftClient peerClient() {
-    if (peerClient == null) {
-      ClientConfig asks = ClientConfig.of(List.of(config.advertise()));
-      peerClient = RaftClient.on(transport, tls.map(asks::withTls).orElse(asks));
-      closeSteps.push(peerClient::close);
+  public RaftClient peerClient() {
+    synchronized (peerClientLock) {
+      if (peerClient == null) {
+        ClientConfig asks = ClientConfig.of(List.of(config.advertise()));
+        peerClient = RaftClient.on(transport, tls.map(asks::withTls).orElse(asks));
+      }
+      return peerClient;
     }
-    return peerClient;
   }
 
   /** Returns the groups of this node. */
