@@ -64,7 +64,7 @@ public final class RaftLauncher implements AutoCloseable {
   /** Pending queries for the nodes of other members. */
   private final Map<Integer, CompletableFuture<?>> discoveries = new ConcurrentHashMap<>();
 
-  /** Why no more groups can be created; empty while they can. */
+  /** Why no more groups can be created or changed; empty while they can. */
   private volatile Optional<RaftException> ended = Optional.empty();
 
   RaftLauncher(LauncherConfig config, LaunchOptions options) throws IOException {
@@ -332,6 +332,9 @@ public final class RaftLauncher implements AutoCloseable {
    * @throws IllegalArgumentException if no group can have these members
    */
   public CompletableFuture<Void> setMembers(int groupId, List<RaftMember> members) {
+    if (ended.isPresent()) {
+      return CompletableFuture.failedFuture(ended.get());
+    }
     Optional<RaftServer> server = getServer(groupId);
     return server.isPresent()
         ? membershipUpdates.start(server.get(), members)

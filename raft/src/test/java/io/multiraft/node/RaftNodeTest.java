@@ -20,6 +20,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -153,13 +154,41 @@ class RaftNodeTest {
             server.read(machine -> machine),
             server.snapshot(),
             nodes.get(0).removeGroup(1));
-    for (CompletableFuture<?> call : calls) {
-      assertThatThrownBy(() -> get(call))
-          .cause()
-          .isInstanceOfSatisfying(
-              RaftException.class,
-              failure -> assertThat(failure.reason()).isEqualTo(RaftException.Reason.STOPPED));
-    }
+    calls.forEach(RaftNodeTest::assertStopped);
+  }
+
+  private static void assertStopped(CompletableFuture<?> call) {
+    assertThatThrownBy(() -> get(call))
+        .cause()
+        .isInstanceOfSatisfying(
+            RaftException.class,
+            failure -> assertThat(failure.reason()).isEqualTo(RaftException.Reason.STOPPED));
+  }
+
+  @Test
+  void setMembersAfterCloseFails() throws Exception {
+    start(1);
+    GroupMember leader = leader(addGroup(1));
+    nodes.get(0).close();
+    members.add(RaftMember.of(2, "127.0.0.1:" + FreePorts.next()));
+    assertStopped(leader.setMembers(members));
+  }
+
+  /** The learner has another server id than the member on its node, so it never catches up. */
+  @Test
+  void setMembersStopsWaitingForLearnerWhenLeaderStops() throws Exception {
+    start(2);
+    List<RaftMember> first = members.subList(0, 1);
+    GroupMember leader = get(nodes.get(0).addGroup(1, id -> new CounterMachine(), first));
+    int moreThanLearnersMayLag = 2_000;
+    get(leader.server().appendBatch(Collections.nCopies(moreThanLearnersMayLag, new byte[] {'a'})));
+    get(nodes.get(1).addGroup(1, id -> new CounterMachine(), first, o -> o.joiningAs(3)));
+    CompletableFuture<Void> grown = leader.setMembers(members);
+    Awaitility.await()
+        .atMost(60, TimeUnit.SECONDS)
+        .until(() -> leader.status().members().size() == 2);
+    nodes.get(0).close();
+    assertStopped(grown);
   }
 
   @Test

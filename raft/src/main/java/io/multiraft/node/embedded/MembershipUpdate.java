@@ -102,10 +102,24 @@ final class MembershipUpdate {
     if (step instanceof MembershipPlan.Step.Change change) {
       change(status, change.change());
     } else if (step instanceof MembershipPlan.Step.CatchUp catchUp) {
-      retry(new MembershipResult.NotCaughtUp(entriesBehind(status, catchUp.serverId())));
+      long behind = entriesBehind(status, catchUp.serverId());
+      confirm(status, () -> retry(new MembershipResult.NotCaughtUp(behind)));
+    } else if (configurationIndex == UNKNOWN) {
+      confirm(status, () -> result.complete(null));
     } else {
       result.complete(null);
     }
+  }
+
+  /**
+   * A status shows neither an uncommitted change nor that the member has stopped. In both cases the
+   * leader refuses its own promotion, which otherwise changes nothing.
+   */
+  private void confirm(GroupStatus status, Runnable then) {
+    server
+        .promoteMember(status.configurationIndex(), status.serverId())
+        .thenRun(then)
+        .exceptionally(this::retryIfRefused);
   }
 
   private static long entriesBehind(GroupStatus status, int serverId) {
@@ -133,14 +147,15 @@ final class MembershipUpdate {
                 next();
               }
             })
-        .exceptionally(
-            failure -> {
-              if (cause(failure) instanceof MembershipException refused) {
-                retry(refused.why());
-                return null;
-              }
-              return fail(failure);
-            });
+        .exceptionally(this::retryIfRefused);
+  }
+
+  private Void retryIfRefused(Throwable failure) {
+    if (cause(failure) instanceof MembershipException refused) {
+      retry(refused.why());
+      return null;
+    }
+    return fail(failure);
   }
 
   /** Tries again if the reason may pass. */

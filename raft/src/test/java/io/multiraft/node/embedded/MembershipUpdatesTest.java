@@ -113,6 +113,17 @@ class MembershipUpdatesTest {
     assertThat(leader.servers.keySet()).containsExactly(1, 2);
   }
 
+  /** A status shows a change only once it is committed. */
+  @Test
+  void waitsForUncommittedChangeOfEarlierCall() throws Exception {
+    leader.uncommitted = new AddLearner(server(4).asLearner());
+    CompletableFuture<Void> update = updates.start(leader, members(1, 2, 3));
+    assertThat(update).isNotDone();
+    leader.commit();
+    await(update);
+    assertThat(leader.servers.keySet()).containsExactly(1, 2, 3);
+  }
+
   @Test
   void refusesListsThatNoGroupCanHave() {
     assertThatThrownBy(() -> updates.start(leader, List.of()))
@@ -136,6 +147,15 @@ class MembershipUpdatesTest {
     private volatile boolean caughtUp = true;
     private long index = 10;
 
+    /** A change in the log that holds up others until {@link #commit}. */
+    private MembershipChange uncommitted;
+
+    synchronized void commit() {
+      MembershipChange change = uncommitted;
+      uncommitted = null;
+      changeMembership(index, change).join();
+    }
+
     @Override
     public int groupId() {
       return 7;
@@ -144,6 +164,10 @@ class MembershipUpdatesTest {
     @Override
     public synchronized CompletableFuture<Long> changeMembership(
         long expectedConfigurationIndex, MembershipChange change) {
+      if (uncommitted != null) {
+        return CompletableFuture.failedFuture(
+            new MembershipException(new MembershipResult.ChangeOpen(index + 1)));
+      }
       if (expectedConfigurationIndex != index) {
         return CompletableFuture.failedFuture(
             new MembershipException(new MembershipResult.StaleIndex(index)));
@@ -151,6 +175,9 @@ class MembershipUpdatesTest {
       if (change instanceof AddLearner add) {
         servers.put(add.serverId(), add.server());
       } else if (change instanceof Promote promote) {
+        if (servers.get(promote.serverId()).isVoter()) {
+          return CompletableFuture.completedFuture(index);
+        }
         servers.put(promote.serverId(), server(promote.serverId()));
       } else {
         servers.remove(change.serverId());
