@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 final class ClusterNames {
   /** A person waits for it. */
-  private static final int TIMEOUT_SECONDS = 5;
+  private static final int TIMEOUT_SECONDS = 10;
 
   private static final Pattern SPACES = Pattern.compile("\\s+");
   private static final String ALL_NAMESPACES = "--all-namespaces";

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.Reader;
@@ -15,12 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Runs {@code kubectl} with the user's contexts, credentials and proxies. Thread-safe. */
 final class Kubectl {
-  private static final int REQUEST_TIMEOUT_SECONDS = 20;
-  private static final int PROCESS_TIMEOUT_SECONDS = 120;
+  private static final int TIMEOUT_SECONDS = 120;
   private static final int MAX_ERROR_CHARS = 16_384;
   private static final String SERVER_PREFIX = "Error from server( \\(\\w+\\))?: ";
 
@@ -80,10 +81,7 @@ final class Kubectl {
    */
   void create(JsonNode resource) {
     mustSucceed(
-        run(
-            List.of("create", "-f", "-"),
-            REQUEST_TIMEOUT_SECONDS,
-            resource.toString().getBytes(UTF_8)));
+        run(List.of("create", "-f", "-"), TIMEOUT_SECONDS, resource.toString().getBytes(UTF_8)));
   }
 
   /** The current context of the kubeconfig; empty if there is none. */
@@ -95,28 +93,35 @@ final class Kubectl {
 
   /** Runs kubectl and returns its output, also if it fails. */
   Output run(List<String> arguments) {
-    return run(arguments, REQUEST_TIMEOUT_SECONDS);
+    return run(arguments, TIMEOUT_SECONDS);
   }
 
-  Output run(List<String> arguments, int requestTimeoutSeconds) {
-    return run(arguments, requestTimeoutSeconds, new byte[0]);
+  Output run(List<String> arguments, int timeoutSeconds) {
+    return run(arguments, timeoutSeconds, new byte[0]);
   }
 
-  private Output run(List<String> arguments, int requestTimeoutSeconds, byte[] input) {
-    List<String> call = new ArrayList<>(arguments);
-    call.add("--request-timeout=" + requestTimeoutSeconds + "s");
-    Process process = start(call, input);
-    try (InputStream out = process.getInputStream()) {
-      CompletableFuture<String> error = readErrors(process);
-      byte[] output = out.readAllBytes();
-      if (!process.waitFor(PROCESS_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        throw new CommandFailure(
-            "kubectl did not finish within %d s: %s"
-                .formatted(PROCESS_TIMEOUT_SECONDS, String.join(" ", arguments)));
-      }
-      return new Output(process.exitValue(), output, error.join());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** Without {@code --request-timeout}, which makes kubectl ignore the credentials of a pod. */
+  private Output run(List<String> arguments, int timeoutSeconds, byte[] input) {
+    Process process = start(arguments, input);
+    CompletableFuture<String> error = readErrors(process);
+    FutureTask<Output> output =
+        new FutureTask<>(
+            () -> {
+              byte[] out = process.getInputStream().readAllBytes();
+              return new Output(process.waitFor(), out, error.join());
+            });
+    Thread reader = new Thread(output, "output of kubectl");
+    reader.setDaemon(true);
+    reader.start();
+    try {
+      return output.get(timeoutSeconds, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new CommandFailure(
+          "kubectl did not finish within %d s: %s"
+              .formatted(timeoutSeconds, String.join(" ", arguments)),
+          e);
+    } catch (ExecutionException e) {
+      throw new CommandFailure("Cannot read kubectl's output: " + e.getCause().getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailure("Interrupted", e);

@@ -63,7 +63,6 @@ class CompletionTest {
     assertThat(values("drain", "-n", "sh")).containsExactly("shop");
     assertThat(values("--context=west", "logs", "-nshop", "-f", "sh")).containsExactly("shop");
     assertThat(cluster.calls())
-        .endsWith(
-            "get raftgroups --no-headers --context=west --namespace=shop --request-timeout=5s");
+        .endsWith("get raftgroups --no-headers --context=west --namespace=shop");
   }
 }

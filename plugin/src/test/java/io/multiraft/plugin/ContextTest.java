@@ -30,7 +30,8 @@ class ContextTest {
     try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
       cluster.write("context.txt", "west\n");
       assertThat(cluster.run("drain", "demo-0", "--context=east").exitCode()).isZero();
-      assertThat(cluster.calls()).allMatch(call -> call.endsWith("s --context=east"));
+      assertThat(cluster.calls())
+          .allMatch(call -> call.endsWith(" --context=east") && !call.contains("west"));
     }
   }
 }
