@@ -71,7 +71,14 @@ final class ImportCommand implements Runnable {
     out.flush();
     try (NodeApi api = NodeApi.open(kubectl, pod, Credentials.of(kubectl, cluster));
         InputStream in = Files.newInputStream(file)) {
-      api.restore(target, in, bytes, progress(out, bytes));
+      if (!api.restore(target, in, bytes, progress(out, bytes))) {
+        spec.commandLine()
+            .getErr()
+            .printf(
+                "Warning: %s keeps the data of an earlier import. If that was not %s, delete the"
+                    + " RaftGroup and create it again.%n",
+                group.name(), file.getFileName());
+      }
     } catch (IOException e) {
       throw new CommandFailure("Cannot read " + file + ": " + CommandFailure.describe(e), e);
     }

@@ -153,13 +153,13 @@ final class NodeApi implements AutoCloseable {
   }
 
   /**
-   * Creates a group with the data of a file. Returns also if an earlier call did that and its
-   * answer was lost.
+   * Creates a group with the data of a file.
    *
    * @param progress gets how many bytes were sent
+   * @return false if an earlier call has created it, whose answer may have been lost
    * @throws CommandFailure if nothing was created, or that is not known
    */
-  void restore(UploadTarget group, InputStream file, long bytes, LongConsumer progress) {
+  boolean restore(UploadTarget group, InputStream file, long bytes, LongConsumer progress) {
     long sent = 0;
     try {
       HttpURLConnection connection =
@@ -177,10 +177,12 @@ final class NodeApi implements AutoCloseable {
         }
       }
       answer(connection);
+      return true;
     } catch (Refused e) {
       if (!e.reason().equals("group-exists")) {
         throw e;
       }
+      return false;
     } catch (IOException e) {
       throw new CommandFailure(
           "The connection to %s ended after %,d of %,d bytes: %s. Run the command again"

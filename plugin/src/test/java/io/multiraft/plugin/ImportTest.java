@@ -71,13 +71,13 @@ class ImportTest {
         .orElseThrow();
   }
 
-  private void send(InputStream file, long bytes) throws IOException {
+  private boolean send(InputStream file, long bytes) throws IOException {
     Resources.Pod pod =
         new Resources.Pod(
             "ns", "demo-0", "demo", "", "127.0.0.1", node.getAddress().getPort(), true, false, "");
     Credentials credentials = new Credentials("token", Optional.empty());
     try (NodeApi api = NodeApi.open(new Kubectl("kubectl", List.of()), pod, credentials)) {
-      api.restore(target(), file, bytes, sent -> {});
+      return api.restore(target(), file, bytes, sent -> {});
     }
   }
 
@@ -99,7 +99,7 @@ class ImportTest {
 
   @Test
   void sendsTheFileToTheFirstMember() throws IOException {
-    send(new ByteArrayInputStream("data".getBytes(UTF_8)), 4);
+    assertThat(send(new ByteArrayInputStream("data".getBytes(UTF_8)), 4)).as("created").isTrue();
     assertThat(received.get(0)).isEqualTo("PUT /v1/groups/7/backup");
     assertThat(JSON.readTree(received.get(1)))
         .isEqualTo(
@@ -131,7 +131,7 @@ class ImportTest {
   void aGroupThatIsThereHasItsData() throws IOException {
     status = 409;
     answer = "{\"type\": \"urn:multiraft:group-exists\", \"title\": \"t\"}";
-    send(new ByteArrayInputStream("data".getBytes(UTF_8)), 4);
+    assertThat(send(new ByteArrayInputStream("data".getBytes(UTF_8)), 4)).as("created").isFalse();
     assertThat(received).hasSize(3);
   }
 }
