@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -73,11 +74,11 @@ final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  /** The file gets its name only once it is complete and on disk. Only its owner can read it. */
+  /** The file gets its name only once it is complete and on disk. */
   private static long write(NodeApi api, Group group, Path target) throws IOException {
     Path unfinished =
-        Files.createTempFile(
-            target.toAbsolutePath().getParent(), target.getFileName() + ".", ".part");
+        Files.createFile(
+            target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + ".part"));
     unfinished.toFile().deleteOnExit(); // for Ctrl-C
     try {
       long bytes;

@@ -87,6 +87,22 @@ public final class KubectlRaft implements Runnable {
             : commandLine().execute(arguments));
   }
 
+  /** Reads no {@code @FILE} if that would change an argument for another program. */
+  private static final class PassingCommandLine extends CommandLine {
+    PassingCommandLine(KubectlRaft command) {
+      super(command);
+    }
+
+    @Override
+    public ParseResult parseArgs(String... arguments) {
+      List<String> all = List.of(arguments);
+      int end = all.indexOf("--");
+      setExpandAtFiles(
+          end < 0 || all.stream().skip(end).noneMatch(argument -> argument.startsWith("@")));
+      return super.parseArgs(arguments);
+    }
+  }
+
   static CommandLine commandLine() {
     return commandLine("kubectl", Terminal::find);
   }
@@ -96,9 +112,8 @@ public final class KubectlRaft implements Runnable {
    * @param terminal where the output goes, if that is a terminal
    */
   static CommandLine commandLine(String kubectl, Supplier<Optional<Terminal>> terminal) {
-    return new CommandLine(new KubectlRaft(kubectl, terminal))
+    return new PassingCommandLine(new KubectlRaft(kubectl, terminal))
         .setUsageHelpAutoWidth(true)
-        .setExpandAtFiles(false) // connect passes arguments on
         .registerConverter(
             DocumentOption.Format.class, word -> choice(word, DocumentOption.Format.values()))
         .registerConverter(LoadOrder.class, word -> choice(word, LoadOrder.values()))

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,12 +36,12 @@ class BackupCommandTest {
   }
 
   @Test
-  void replacesAFileWithOneThatOnlyItsOwnerCanRead() throws IOException {
+  void replacesAFileWithOneOfTheUsualPermissions() throws IOException {
     Path file = Files.writeString(backups.resolve("team-a.backup"), "older");
     assertThat(backUpTo(file).exitCode()).isZero();
     assertThat(file).hasContent("42");
     assertThat(Files.getPosixFilePermissions(file))
-        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        .isEqualTo(Files.getPosixFilePermissions(Files.createFile(directory.resolve("usual"))));
     try (Stream<Path> files = Files.list(backups)) {
       assertThat(files).containsExactly(file);
     }

@@ -40,4 +40,15 @@ class ConnectCommandTest {
             .matchedPositionalValue(1, List.of());
     assertThat(command).containsExactly("program", file, "@@value");
   }
+
+  @Test
+  void readsItsOwnArgumentsFromAFile(@TempDir Path directory) throws IOException {
+    String file = "@" + Files.writeString(directory.resolve("arguments"), "team-a");
+    String group =
+        KubectlRaft.commandLine()
+            .parseArgs("connect", file, "--", "program")
+            .subcommand()
+            .matchedPositionalValue(0, "");
+    assertThat(group).isEqualTo("team-a");
+  }
 }
