@@ -38,7 +38,7 @@ class LeaseTableTest {
   }
 
   private void change(Random random, long index, long now) throws KvException {
-    long id = 1 + random.nextInt(6);
+    long id = random.nextLong(1, 7);
     int choice = random.nextInt(40);
     if (choice == 0) {
       table.extendAll(random.nextInt(20_000), index, now);
