@@ -110,9 +110,7 @@ final class Kubectl {
               byte[] out = process.getInputStream().readAllBytes();
               return new Output(process.waitFor(), out, error.join());
             });
-    Thread reader = new Thread(output, "output of kubectl");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("output of kubectl", output);
     try {
       return output.get(timeoutSeconds, TimeUnit.SECONDS);
     } catch (TimeoutException e) {
@@ -177,9 +175,7 @@ final class Kubectl {
    */
   static CompletableFuture<String> readErrors(Process process) {
     CompletableFuture<String> errors = new CompletableFuture<>();
-    Thread reader = new Thread(() -> errors.complete(tail(process)), "errors of kubectl");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("errors of kubectl", () -> errors.complete(tail(process)));
     return errors;
   }
 

@@ -31,17 +31,11 @@ final class LocalPort implements AutoCloseable {
     this.node = node;
     this.listener = new ServerSocket();
     this.listener.bind(new InetSocketAddress("127.0.0.1", port));
-    start("acceptor", this::accept);
+    Daemons.start("acceptor", this::accept);
   }
 
   int port() {
     return listener.getLocalPort();
-  }
-
-  private static void start(String name, Runnable work) {
-    Thread thread = new Thread(work, name);
-    thread.setDaemon(true);
-    thread.start();
   }
 
   private void accept() {
@@ -49,7 +43,7 @@ final class LocalPort implements AutoCloseable {
       try {
         connections.acquire();
         Socket client = listener.accept();
-        start("client " + client.getPort(), () -> serve(client));
+        Daemons.start("client " + client.getPort(), () -> serve(client));
       } catch (IOException e) {
         return; // closed
       } catch (InterruptedException e) {
@@ -63,7 +57,7 @@ final class LocalPort implements AutoCloseable {
     try (client;
         Socket upstream = node.connect(client)) {
       client.setTcpNoDelay(true);
-      start("upstream " + client.getPort(), () -> copy(upstream, client));
+      Daemons.start("upstream " + client.getPort(), () -> copy(upstream, client));
       copy(client, upstream);
     } catch (IOException | CommandFailure e) {
       System.err.println("Connection failed: " + e.getMessage());

@@ -182,9 +182,7 @@ final class LogsCommand implements Runnable {
   private void follow(List<PodLog> logs, int width) throws InterruptedException {
     BlockingQueue<Line> arrived = new LinkedBlockingQueue<>(MAX_WAITING_LINES);
     for (PodLog log : logs) {
-      Thread reader = new Thread(() -> follow(log, arrived), "log of " + log.podName());
-      reader.setDaemon(true);
-      reader.start();
+      Daemons.start("log of " + log.podName(), () -> follow(log, arrived));
     }
     while (!System.out.checkError()) { // until nobody reads it any more
       List<Line> lines = new ArrayList<>(List.of(arrived.take()));

@@ -50,9 +50,7 @@ final class ResourceWatch implements AutoCloseable {
    */
   static ResourceWatch start(Kubectl kubectl, List<String> what, Handler handler) {
     ResourceWatch watch = new ResourceWatch(kubectl, what, handler);
-    Thread thread = new Thread(watch::run, "watch " + what.get(0));
-    thread.setDaemon(true);
-    thread.start();
+    Daemons.start("watch " + what.get(0), watch::run);
     Runtime.getRuntime().addShutdownHook(new Thread(watch::close));
     return watch;
   }

@@ -54,9 +54,7 @@ final class Tunnel implements AutoCloseable {
                 ":" + pod.port()));
     CompletableFuture<String> errors = Kubectl.readErrors(forward);
     CompletableFuture<Integer> port = new CompletableFuture<>();
-    Thread reader = new Thread(() -> read(forward, port), "port-forward " + pod.name());
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("port-forward " + pod.name(), () -> read(forward, port));
     Thread atExit = new Thread(forward::destroy);
     Runtime.getRuntime().addShutdownHook(atExit);
     try {
