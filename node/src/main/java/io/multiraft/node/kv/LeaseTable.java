@@ -83,8 +83,7 @@ final class LeaseTable {
       checkBy(lease.checkNanos());
       lease.expired(nowNanos).ifPresent(expired::add);
       if (expired.size() == max) {
-        checkBy(nowNanos);
-        break;
+        break; // these have made the next check due
       }
     }
     return expired;
