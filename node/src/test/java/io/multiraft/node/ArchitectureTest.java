@@ -33,6 +33,7 @@ class ArchitectureTest {
   private static final Set<String> PURE_PACKAGES =
       Set.of(
           "java.lang",
+          "java.lang.annotation",
           "java.lang.invoke",
           "java.lang.runtime",
           "java.util",

@@ -1,15 +1,16 @@
 package io.multiraft.node.log;
 
 import io.multiraft.node.raft.EntryType;
+import io.multiraft.node.raft.core.Prefetched;
 
 /**
  * The entries of a group's log: their terms, their positions, and which of them are configurations.
  * Owned by the thread that owns the log.
  */
 final class EntryIndex {
-  private final TermRuns terms = new TermRuns();
+  @Prefetched private final TermRuns terms = new TermRuns();
   private final IndexList configIndices = new IndexList();
-  private final EntryPositions positions = new EntryPositions();
+  @Prefetched private final EntryPositions positions = new EntryPositions();
 
   private long firstIndex = 1;
   private long previousTerm;

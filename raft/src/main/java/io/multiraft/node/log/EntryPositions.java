@@ -1,5 +1,6 @@
 package io.multiraft.node.log;
 
+import io.multiraft.node.raft.core.Prefetched;
 import java.util.Arrays;
 
 /**
@@ -16,7 +17,7 @@ final class EntryPositions {
   private int count;
 
   /** The last of the pages, which nearly every call is about. */
-  private long[] last;
+  @Prefetched private long[] last;
 
   /** The number that was set for this index. */
   long get(long index) {

@@ -10,6 +10,7 @@ import io.multiraft.node.log.segment.EntryReader;
 import io.multiraft.node.log.segment.Segments;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.core.HardState;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +24,12 @@ import java.util.Optional;
 public final class GroupLog implements MemberLog {
   private final int groupId;
   private final Segments segments;
-  private final EntryCache cache;
+  @Prefetched private final EntryCache cache;
 
   /** The position of an entry is its log offset, or until it is durable {@code ~appendId}. */
-  private final EntryIndex entryIndex = new EntryIndex();
+  @Prefetched private final EntryIndex entryIndex = new EntryIndex();
 
-  private final List<StagedWrite> staged = new ArrayList<>(0);
+  @Prefetched private final List<StagedWrite> staged = new ArrayList<>(0);
   private SnapshotMeta snapshot;
   private long nextAppendId;
   private volatile long oldestReadOffset;

@@ -1,13 +1,14 @@
 package io.multiraft.node.log;
 
+import io.multiraft.node.raft.core.Prefetched;
 import java.util.Arrays;
 
 /** The terms of a log's entries as runs of equal terms, which are few even in a long log. */
 final class TermRuns {
   private static final long[] NONE = {};
 
-  private long[] firstIndices = NONE;
-  private long[] terms = NONE;
+  @Prefetched private long[] firstIndices = NONE;
+  @Prefetched private long[] terms = NONE;
   private int count;
 
   /** A copy of the last run, which nearly every call is about; no index if there is none. */

@@ -102,6 +102,11 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
         .orElseThrow();
   }
 
+  /** Starts a write of a value that no other write has. */
+  void write(RaftServer member) {
+    member.append(new Command(0, ++lastValue).encode());
+  }
+
   /** Lets time pass without writes. */
   void idle(int tenthsOfElectionTimeout) {
     run(tenthsOfElectionTimeout * ELECTION_NANOS / 10, Set.of());
@@ -118,7 +123,7 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
     while (world.nowNanos() < end) {
       writers.stream()
           .filter(id -> nodes.get(id).groups().byId(1).isPresent())
-          .forEach(id -> member(id).append(new Command(0, ++lastValue).encode()));
+          .forEach(id -> write(member(id)));
       long until = world.nowNanos() + ELECTION_NANOS / 10;
       while (world.step(until)) {
         continue;

@@ -6,6 +6,7 @@ import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -44,22 +45,22 @@ public final class Applier {
   }
 
   private final String name;
-  private final CurrentStateMachine current;
+  @Prefetched private final CurrentStateMachine current;
   private final StateRecovery recovery;
   private final AppliedPosition beginning;
   private final StateSource saved;
   private final RaftLog log;
-  private final StateHasher hash;
+  @Prefetched private final StateHasher hash;
   private final WorkerPools pools;
   private final Consumer<Runnable> loop;
   private final Outcome outcome;
-  private final BatchApplier batches;
-  private final QuickBatches quick = new QuickBatches();
+  @Prefetched private final BatchApplier batches;
+  @Prefetched private final QuickBatches quick = new QuickBatches();
 
   /** Start of the batch being applied, 0 if none. */
   private volatile long applyingSinceNanos;
 
-  private final ApplyCursor applied = new ApplyCursor();
+  @Prefetched private final ApplyCursor applied = new ApplyCursor();
   private boolean isOnDisk;
   private long commitIndex;
   private SnapshotCallback snapshotCallback;

@@ -4,6 +4,7 @@ import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ final class BatchApplier {
   private final RaftLog log;
   private final StateHasher hash;
   private final LongSupplier nanoTime;
-  private final ApplyBatchSize size = new ApplyBatchSize();
+  @Prefetched private final ApplyBatchSize size = new ApplyBatchSize();
 
   /** The window that the last batch ended; null if none. */
   private WindowHash window;

@@ -60,6 +60,7 @@ public final class GroupEventLoop {
 
   private boolean inTurn;
   private long turns;
+  private int slices;
 
   /** A turn has failed, and what its groups had staged is lost. */
   private boolean writesLost;
@@ -316,6 +317,7 @@ public final class GroupEventLoop {
         servedAgain = inbox;
         return;
       }
+      inbox.prefetch(++slices);
       try {
         serve(inbox);
       } finally {

@@ -15,6 +15,12 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   private static final AtomicIntegerFieldUpdater<Inbox> QUEUED =
       AtomicIntegerFieldUpdater.newUpdater(Inbox.class, "queued");
 
+  /** For about so many slices of other groups, a group stays in the processor's caches. */
+  private static final int CACHED_SLICES = 64;
+
+  /** Finding the working set pays only for a group that needs it this often. */
+  private static final int BUSY_SLICES = 256;
+
   private final LoopMember group;
 
   /** Actions that the loop has not taken yet, the last one first. */
@@ -31,6 +37,11 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   private boolean waiting;
   private boolean inSlice;
   private long lastTurn;
+  private int lastSlice;
+  private int coldSlices;
+
+  /** See {@link WorkingSet}; null unless this is one of many busy groups. */
+  private Object[] workingSet;
 
   public Inbox(LoopMember group) {
     this.group = group;
@@ -117,6 +128,29 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
     lastTurn = turn;
     inSlice = isFirst;
     return isFirst;
+  }
+
+  /**
+   * Loads the group into the processor's caches, if other groups have pushed it out.
+   *
+   * @param slice counts the slices of all groups of the loop
+   */
+  void prefetch(int slice) {
+    boolean cold = slice - lastSlice > CACHED_SLICES;
+    lastSlice = slice;
+    if (!cold || (workingSet == null && ++coldSlices < BUSY_SLICES)) {
+      return;
+    }
+    if (workingSet == null) {
+      workingSet = WorkingSet.of(group);
+    }
+    WorkingSet.prefetch(workingSet);
+  }
+
+  /** The group has other parts now, or is quiescent and should take little memory. On the loop. */
+  public void forgetWorkingSet() {
+    workingSet = null;
+    coldSlices = 0;
   }
 
   /** Ends a slice of the group; returns whether it must be queued again. */

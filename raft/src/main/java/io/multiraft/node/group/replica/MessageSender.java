@@ -9,6 +9,7 @@ import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.CatchUpLimit;
 import io.multiraft.node.raft.core.Outgoing;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.RaftMessage;
 import io.multiraft.node.wire.RequestFrame;
@@ -38,7 +39,7 @@ final class MessageSender {
   private final RaftCore core;
   private final Peers nodes;
   private final NuRaftLink link;
-  private final UnansweredRequests incoming;
+  @Prefetched private final UnansweredRequests incoming;
   private final ReplicaExecutor executor;
 
   /**

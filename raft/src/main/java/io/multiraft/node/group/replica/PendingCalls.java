@@ -4,6 +4,7 @@ import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.group.loop.ReplicaExecutor;
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.RaftLog;
 import io.multiraft.node.raft.core.ReadResult;
@@ -19,10 +20,10 @@ import java.util.concurrent.CompletableFuture;
 final class PendingCalls {
   private final ReplicaExecutor executor;
   private final RaftCore core;
-  private final Proposer commands;
-  private final ReadIndexQueue reads = new ReadIndexQueue();
-  private final PendingLeadershipTransfers transfers = new PendingLeadershipTransfers();
-  private final PendingMembershipChanges membershipCalls;
+  @Prefetched private final Proposer commands;
+  @Prefetched private final ReadIndexQueue reads = new ReadIndexQueue();
+  @Prefetched private final PendingLeadershipTransfers transfers = new PendingLeadershipTransfers();
+  @Prefetched private final PendingMembershipChanges membershipCalls;
 
   PendingCalls(ReplicaExecutor executor, RaftCore core, RaftLog log, Proposer commands) {
     this.executor = executor;

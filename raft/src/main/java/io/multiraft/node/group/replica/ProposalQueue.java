@@ -1,6 +1,7 @@
 package io.multiraft.node.group.replica;
 
 import io.multiraft.node.RaftException.Reason;
+import io.multiraft.node.raft.core.Prefetched;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -12,9 +13,9 @@ import java.util.List;
  */
 final class ProposalQueue {
   private final RefusedProposals refused;
-  private final List<PendingProposal> toPropose = new ArrayList<>();
+  @Prefetched private final List<PendingProposal> toPropose = new ArrayList<>();
   private final Deque<PendingProposal> withoutLeader = new ArrayDeque<>();
-  private final Deque<PendingProposal> inLog = new ArrayDeque<>();
+  @Prefetched private final Deque<PendingProposal> inLog = new ArrayDeque<>();
 
   /** Commands in the log that are traced and not committed; nearly always empty. */
   private List<PendingProposal> traced = List.of();

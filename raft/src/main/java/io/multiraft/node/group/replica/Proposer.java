@@ -12,6 +12,7 @@ import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.Proposal;
 import io.multiraft.node.raft.core.RaftCore;
 import java.util.ArrayList;
@@ -38,8 +39,8 @@ final class Proposer implements ForwardedProposal.Listener {
   private final ReplicaExecutor executor;
   private final BooleanSupplier isStuck;
   private final RefusedProposals refused;
-  private final ProposalQueue queue;
-  private final AtomicLong queuedBytes = new AtomicLong();
+  @Prefetched private final ProposalQueue queue;
+  @Prefetched private final AtomicLong queuedBytes = new AtomicLong();
 
   /**
    * @param isStuck whether the state machine hangs, so that no more commands are accepted

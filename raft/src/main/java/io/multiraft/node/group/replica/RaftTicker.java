@@ -5,6 +5,7 @@ import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.loop.LoopMember;
 import io.multiraft.node.group.quiesce.GroupQuiescence;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftCore;
 
 /**
@@ -17,7 +18,7 @@ final class RaftTicker {
   private final RaftCore core;
   private final GroupEventLoop loop;
   private final GroupQuiescence quiescence;
-  private final DeadlineTimer timer;
+  @Prefetched private final DeadlineTimer timer;
   private volatile boolean quiescent;
   private boolean stopped;
 

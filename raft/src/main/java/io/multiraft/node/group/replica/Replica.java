@@ -20,6 +20,7 @@ import io.multiraft.node.log.PinnedSegment;
 import io.multiraft.node.port.shared.ClientRules;
 import io.multiraft.node.port.shared.PeerConnections;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import io.multiraft.node.wire.QuiescenceCheck.Resting;
@@ -57,22 +58,22 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   private final int serverId;
   private final BiConsumer<Replica, String> onDivergence;
   private final GroupEventLoop loop;
-  private final MemberLog log;
-  private final RaftCore core;
-  private final ReplicaExecutor executor;
-  private final ReplicaStatus status;
-  private final MessageSender messenger;
+  @Prefetched private final MemberLog log;
+  @Prefetched private final RaftCore core;
+  @Prefetched private final ReplicaExecutor executor;
+  @Prefetched private final ReplicaStatus status;
+  @Prefetched private final MessageSender messenger;
   private final DurableConfig config;
   private final GroupQuiescence quiescence;
-  private final RaftTicker ticker;
-  private final PendingCalls calls;
-  private final AppliedState state;
-  private final ReplicaSnapshots snapshots;
-  private final ReadyHandler readyHandler;
+  @Prefetched private final RaftTicker ticker;
+  @Prefetched private final PendingCalls calls;
+  @Prefetched private final AppliedState state;
+  @Prefetched private final ReplicaSnapshots snapshots;
+  @Prefetched private final ReadyHandler readyHandler;
   private final LocalRaftServer server;
-  private final NuRaftMembership nuRaftMembership;
-  private final ReplicaRequests requests;
-  private final TurnReview review;
+  @Prefetched private final NuRaftMembership nuRaftMembership;
+  @Prefetched private final ReplicaRequests requests;
+  @Prefetched private final TurnReview review;
   private final ReplicaLifecycle lifecycle;
   private final ClientAccess clientAccess = new ClientAccess();
   private final Inbox inbox = new Inbox(this);
@@ -354,6 +355,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
 
   /** Updates everything that depends on more than the indexes of the core. */
   private void review(boolean news, long now) {
+    if (review.isDue()) {
+      inbox.forgetWorkingSet();
+    }
     review.remember(); // first: what changes below is new
     if (core.isQuiescent() && !ticker.isQuiescent()) {
       status.markStale(); // publish the final state: nothing updates it while the group is

@@ -8,6 +8,7 @@ import io.multiraft.node.group.nuraft.NuRaftFlags;
 import io.multiraft.node.port.shared.RaftCaller;
 import io.multiraft.node.port.shared.RaftGroupDispatcher;
 import io.multiraft.node.port.shared.Responder;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
@@ -22,10 +23,10 @@ final class ReplicaRequests implements RaftGroupDispatcher.Handler {
   private final Inbox inbox;
   private final GroupEventLoop loop;
   private final long timeoutNanos;
-  private final NuRaftFlags nuRaftFlags;
-  private final ClientRequests clientRequests;
+  @Prefetched private final NuRaftFlags nuRaftFlags;
+  @Prefetched private final ClientRequests clientRequests;
   private final ClientQueries clientQueries;
-  private final PeerRequests peerRequests;
+  @Prefetched private final PeerRequests peerRequests;
   private Optional<ResultCode> stopped = Optional.empty();
 
   /**

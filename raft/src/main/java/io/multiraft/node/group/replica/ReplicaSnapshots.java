@@ -17,6 +17,7 @@ import io.multiraft.node.group.snapshot.SnapshotReceiver;
 import io.multiraft.node.group.snapshot.SnapshotResources;
 import io.multiraft.node.group.snapshot.SnapshotSender;
 import io.multiraft.node.port.shared.Responder;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
@@ -26,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 /** Takes, sends and receives the snapshots of one group. Used on the group's event loop. */
 final class ReplicaSnapshots {
   private final Applier applier;
-  private final DurableSnapshots saved;
-  private final SnapshotCreator creator;
+  @Prefetched private final DurableSnapshots saved;
+  @Prefetched private final SnapshotCreator creator;
   private final SnapshotSender sender;
   private final SnapshotReceiver receiver;
   private final NuRaftSnapshotSender nuRaftSender;

@@ -12,6 +12,7 @@ import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.group.storage.CustomLogStorage;
 import io.multiraft.node.log.snapshot.SnapshotWriter;
+import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
@@ -53,10 +54,10 @@ public final class SnapshotCreator implements SnapshotCallback {
   private final Consumer<Runnable> loop;
   private final Runnable scheduleExpiry;
   private final LogCompactor compactor;
-  private final List<Caller> callers = new ArrayList<>();
+  @Prefetched private final List<Caller> callers = new ArrayList<>();
 
   /** Followers that wait for a snapshot, by server id. */
-  private final Set<Integer> waitingFollowers = new HashSet<>(0);
+  @Prefetched private final Set<Integer> waitingFollowers = new HashSet<>(0);
 
   private long bytesSince;
   private long notBeforeIndex;

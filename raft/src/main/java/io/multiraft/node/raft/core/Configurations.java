@@ -22,11 +22,11 @@ import java.util.function.IntToLongFunction;
 final class Configurations {
   private final ArrayDeque<ClusterConfig> uncommitted = new ArrayDeque<>(0);
   private final Map<Integer, Integer> priorities = new HashMap<>(0);
-  private ClusterConfig inForce;
-  private int[] voters;
+  @Prefetched private ClusterConfig inForce;
+  @Prefetched private int[] voters;
 
   /** Reused by {@link #reachedByQuorum}. */
-  private long[] reached;
+  @Prefetched private long[] reached;
 
   private int highestPriority;
   private boolean hasNuRaftServer;

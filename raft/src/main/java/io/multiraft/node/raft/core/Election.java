@@ -26,9 +26,9 @@ final class Election {
   private final RaftState state;
   private final boolean restarted;
   private final long startedNanos;
-  private final TargetPriority target = new TargetPriority();
+  @Prefetched private final TargetPriority target = new TargetPriority();
   private final Set<Integer> votes = new HashSet<>();
-  private final Set<Integer> removalReports = new HashSet<>(0);
+  @Prefetched private final Set<Integer> removalReports = new HashSet<>(0);
   private long campaignCorrelation;
   private boolean leaderHeard;
 

@@ -16,7 +16,7 @@ final class LeaderQuiescence {
   private final Replication replication;
   private final long term;
   private final Set<Integer> unreachable = new HashSet<>(2);
-  private final Set<Integer> quiescentFollowers = new HashSet<>(2);
+  @Prefetched private final Set<Integer> quiescentFollowers = new HashSet<>(2);
   private long lastActivityNanos;
   private long roundCorrelation;
   private boolean asked;

@@ -27,12 +27,12 @@ final class Leadership {
 
   private final RaftState state;
   private final RaftConfig config;
-  private final Replication replication;
-  private final LeaderQuiescence quiescence;
-  private final LeadershipTransfer transfer;
+  @Prefetched private final Replication replication;
+  @Prefetched private final LeaderQuiescence quiescence;
+  @Prefetched private final LeadershipTransfer transfer;
   private final MembershipChanges changes;
-  private final UncommittedSize uncommitted = new UncommittedSize();
-  private final ReadIndexRounds reads;
+  @Prefetched private final UncommittedSize uncommitted = new UncommittedSize();
+  @Prefetched private final ReadIndexRounds reads;
 
   /** Null until a group with NuRaft servers is read. */
   private ReadIndexThroughLog readsThroughLog;

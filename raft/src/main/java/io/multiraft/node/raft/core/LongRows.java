@@ -11,7 +11,7 @@ final class LongRows {
   private static final int FIRST_ROWS = 2;
 
   private final int columns;
-  private long[] values = NONE;
+  @Prefetched private long[] values = NONE;
   private int size;
 
   LongRows(int columns) {

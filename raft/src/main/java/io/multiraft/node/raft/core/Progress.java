@@ -31,7 +31,7 @@ final class Progress {
   private final long firstCorrelation;
 
   /** Unanswered requests, in the order in which they were sent. */
-  private final LongRows inFlight = new LongRows(5);
+  @Prefetched private final LongRows inFlight = new LongRows(5);
 
   private Mode mode = Mode.PROBE;
   private long matchIndex;

@@ -24,11 +24,11 @@ import io.multiraft.node.raft.core.RaftMessage.WakeResponse;
  */
 final class Raft {
   private final RaftState state;
-  private final Election election;
-  private final FollowerQuiescence followerQuiescence;
-  private final RoleTransitions roles;
-  private final FollowerLog followerLog;
-  private final ForwardedReadIndex forwardedReads;
+  @Prefetched private final Election election;
+  @Prefetched private final FollowerQuiescence followerQuiescence;
+  @Prefetched private final RoleTransitions roles;
+  @Prefetched private final FollowerLog followerLog;
+  @Prefetched private final ForwardedReadIndex forwardedReads;
   private final TransferMessages transfers;
   private final NuRaftMessages nuRaftMessages;
 

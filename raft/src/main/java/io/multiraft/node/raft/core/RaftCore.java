@@ -30,9 +30,9 @@ import java.util.random.RandomGenerator;
  * @see <a href="https://raft.github.io/raft.pdf">Raft</a>
  */
 public final class RaftCore {
-  private final RaftState state;
-  private final Raft raft;
-  private final ReadyTracker readyTracker;
+  @Prefetched private final RaftState state;
+  @Prefetched private final Raft raft;
+  @Prefetched private final ReadyTracker readyTracker;
 
   /**
    * Starts a member as a follower.

@@ -18,9 +18,9 @@ final class RaftState {
   private final int selfServerId;
   private final RaftLog log;
   private final RandomGenerator random;
-  private final Configurations membership;
-  private final PersistedReadys durability;
-  private final Outbox outbox;
+  @Prefetched private final Configurations membership;
+  @Prefetched private final PersistedReadys durability;
+  @Prefetched private final Outbox outbox;
 
   private long nowNanos;
   private boolean hasInput = true;

@@ -24,7 +24,7 @@ final class Replication {
   private final long term;
 
   /** By ascending server id. */
-  private final List<Progress> peers = new ArrayList<>(2);
+  @Prefetched private final List<Progress> peers = new ArrayList<>(2);
 
   private final IntToLongFunction matchIndexOf = this::matchIndex;
 

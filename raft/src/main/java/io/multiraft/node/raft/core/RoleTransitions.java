@@ -12,7 +12,7 @@ final class RoleTransitions {
   private final FollowerQuiescence followerQuiescence;
 
   /** Not null exactly while {@link Role#LEADER}. */
-  private Leadership leadership;
+  @Prefetched private Leadership leadership;
 
   private StepDownReason stepDownReason;
 

@@ -5,7 +5,7 @@ final class UncommittedSize {
   private static final int LAST_INDEX = 0;
   private static final int BYTES = 1;
 
-  private final LongRows proposals = new LongRows(2);
+  @Prefetched private final LongRows proposals = new LongRows(2);
   private long bytes;
 
   /** Whether a proposal of this size fits; one is always allowed. */

@@ -2,6 +2,7 @@ package io.multiraft.node.group.replica;
 
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.loop.AsyncSemaphore;
+import io.multiraft.node.group.loop.Inbox;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.log.GroupLog;
 import io.multiraft.node.log.PinnedSegment;
@@ -11,6 +12,7 @@ import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.wire.RequestFrame;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -20,6 +22,7 @@ public final class ReplicaInspector {
   private static final VarHandle CORE;
   private static final VarHandle CONTEXT;
   private static final VarHandle OLDEST_READ_OFFSET;
+  private static final VarHandle WORKING_SET;
 
   static {
     try {
@@ -33,6 +36,9 @@ public final class ReplicaInspector {
       OLDEST_READ_OFFSET =
           MethodHandles.privateLookupIn(GroupLog.class, MethodHandles.lookup())
               .findVarHandle(GroupLog.class, "oldestReadOffset", long.class);
+      WORKING_SET =
+          MethodHandles.privateLookupIn(Inbox.class, MethodHandles.lookup())
+              .findVarHandle(Inbox.class, "workingSet", Object[].class);
     } catch (ReflectiveOperationException e) {
       throw new ExceptionInInitializerError(e);
     }
@@ -47,6 +53,12 @@ public final class ReplicaInspector {
   /** The member's core; to be looked at only. */
   public static RaftCore core(RaftServer member) {
     return (RaftCore) CORE.get(group(member));
+  }
+
+  /** What the member's event loop prefetches; empty if it does not. */
+  public static List<Object> workingSet(RaftServer member) {
+    Object[] objects = (Object[]) WORKING_SET.get(group(member).inbox());
+    return objects == null ? List.of() : List.of(objects);
   }
 
   /** How many more snapshots the member's node may send now. */

@@ -1,0 +1,52 @@
+package io.multiraft.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.multiraft.node.RaftServer;
+import io.multiraft.node.group.replica.ReplicaInspector;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Event loops prefetch groups only while there are many busy ones. */
+@ExtendWith(SilentLog.class)
+class ManyBusyGroupsTest {
+  private static final int GROUPS = 100;
+  private static final int ROUNDS = 300;
+
+  private final ThreeNodes nodes = new ThreeNodes();
+
+  ManyBusyGroupsTest() throws IOException {}
+
+  @Test
+  void busyGroupsArePrefetchedUntilTheyAreQuiescent() {
+    nodes.leadGroupsOnFirstNode(GROUPS);
+    writeToFirst(GROUPS);
+    RaftServer leader = nodes.member(1);
+    List<Object> prefetched = ReplicaInspector.workingSet(leader);
+    assertThat(prefetched).contains(ReplicaInspector.core(leader));
+    assertThat(prefetched)
+        .filteredOn(object -> object.getClass().getSimpleName().equals("Progress"))
+        .hasSize(2);
+
+    nodes.idle(100);
+    assertThat(ReplicaInspector.workingSet(leader)).isEmpty();
+  }
+
+  @Test
+  void fewBusyGroupsAreNotPrefetched() {
+    nodes.leadGroupsOnFirstNode(GROUPS);
+    writeToFirst(10);
+    assertThat(ReplicaInspector.workingSet(nodes.member(1))).isEmpty();
+  }
+
+  private void writeToFirst(int groups) {
+    for (int round = 0; round < ROUNDS; round++) {
+      for (int id = 1; id <= groups; id++) {
+        nodes.write(nodes.nodes.get(1).groups().byId(id).orElseThrow());
+      }
+      nodes.idle(1);
+    }
+  }
+}
