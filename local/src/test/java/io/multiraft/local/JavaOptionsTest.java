@@ -49,6 +49,15 @@ class JavaOptionsTest {
     assertThat(flag(start(script, option), flag)).startsWith(value);
   }
 
+  /** Java would print each of its commands for the compiler before the node's own output. */
+  @Test
+  void compilerLeavesOutClassLoadingQuietly() throws Exception {
+    String output = start(NODE, "");
+    assertThat(output)
+        .contains("exclude,jdk.internal.loader.*::*")
+        .doesNotContain("CompileCommand: ");
+  }
+
   /** Java refuses to start if two collectors are chosen. */
   @Test
   void collectorOfTheVariableReplacesThatOfDev() throws Exception {
