@@ -9,9 +9,7 @@ import io.multiraft.plugin.Resources.Pod;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -70,7 +68,7 @@ final class BackupCommand implements Callable<Integer> {
           .printf("Wrote %s: %,d bytes from %s%n", target, bytes, pod.name());
       return 0;
     } catch (IOException e) {
-      throw new CommandFailure("Cannot write %s: %s".formatted(target, reason(e)), e);
+      throw CommandFailure.cannotWrite(target, e);
     }
   }
 
@@ -91,13 +89,5 @@ final class BackupCommand implements Callable<Integer> {
     } finally {
       Files.deleteIfExists(unfinished);
     }
-  }
-
-  /** The messages of these two exceptions are only the path. */
-  private static String reason(IOException e) {
-    if (e instanceof NoSuchFileException) {
-      return "no such directory";
-    }
-    return e instanceof AccessDeniedException ? "permission denied" : CommandFailure.describe(e);
   }
 }

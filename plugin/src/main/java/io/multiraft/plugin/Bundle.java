@@ -41,7 +41,7 @@ final class Bundle implements Closeable {
     try {
       bytes = content.bytes();
     } catch (CommandFailure e) {
-      problems.add(name + ": " + e.getMessage());
+      leaveOut(name, e);
       return;
     }
     String text = new String(bytes, StandardCharsets.UTF_8);
@@ -51,6 +51,11 @@ final class Bundle implements Closeable {
     zip.putNextEntry(new ZipEntry(name));
     zip.write(text.getBytes(StandardCharsets.UTF_8));
     zip.closeEntry();
+  }
+
+  /** Records why a file is missing. */
+  void leaveOut(String name, CommandFailure why) {
+    problems.add(name + ": " + why.getMessage());
   }
 
   /** The files that could not be read, each with the reason. */

@@ -116,6 +116,8 @@ final class BundleCollector {
       bundle.add(file + "-node.json", () -> api.get("/v1/node"));
       bundle.add(file + "-groups.json", () -> api.get("/v1/groups"));
       bundle.add(file + "-metrics.txt", () -> api.get("/metrics"));
+    } catch (CommandFailure e) {
+      bundle.leaveOut(file + "-*", e);
     }
   }
 

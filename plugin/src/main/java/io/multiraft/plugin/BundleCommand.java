@@ -47,6 +47,8 @@ final class BundleCommand implements Callable<Integer> {
     try (Bundle bundle = new Bundle(file)) {
       new BundleCollector(kubectl, resources, raft.scope(), bundle).run();
       bundle.problems().forEach(problem -> out.println("Not included: " + problem));
+    } catch (IOException e) {
+      throw CommandFailure.cannotWrite(file, e);
     }
     out.printf("Wrote %s: %,d KiB%n", file, (Files.size(file) + KIB - 1) / KIB);
     return 0;

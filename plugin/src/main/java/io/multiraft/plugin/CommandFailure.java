@@ -1,6 +1,9 @@
 package io.multiraft.plugin;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 
 /** A command failed; the message is printed for the user, without a stack trace. */
 class CommandFailure extends RuntimeException {
@@ -12,6 +15,18 @@ class CommandFailure extends RuntimeException {
 
   CommandFailure(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  static CommandFailure cannotWrite(Path file, IOException e) {
+    return new CommandFailure("Cannot write %s: %s".formatted(file, reason(e)), e);
+  }
+
+  /** The messages of these two exceptions are only the path. */
+  private static String reason(IOException e) {
+    if (e instanceof NoSuchFileException) {
+      return "no such directory";
+    }
+    return e instanceof AccessDeniedException ? "permission denied" : describe(e);
   }
 
   /** The message of an exception, or its name if it has none. */

@@ -45,6 +45,7 @@ final class ConnectCommand implements Callable<Integer> {
   @Option(
       names = {"-p", "--port"},
       paramLabel = "PORT",
+      converter = PortConverter.class,
       description = "Port on 127.0.0.1. Default: 2379, as etcdctl expects, or a free one.")
   private Integer port;
 

@@ -32,6 +32,7 @@ final class ConsoleCommand implements Callable<Integer> {
       names = {"-p", "--port"},
       paramLabel = "PORT",
       defaultValue = "0",
+      converter = PortConverter.class,
       description = "Port on 127.0.0.1. Default: a free one.")
   private int port;
 

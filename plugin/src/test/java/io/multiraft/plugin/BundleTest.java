@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,36 @@ class BundleTest {
     }
     try (ZipFile zip = new ZipFile(file.toFile())) {
       assertThat(text(zip, "demo/demo-0.log")).isEqualTo("Bearer (hidden)");
+    }
+  }
+
+  @Test
+  void saysWhyItCannotWrite() throws IOException {
+    Path file = directory.resolve("missing/bundle.zip");
+    try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
+      assertThat(cluster.run("bundle", "-o", file.toString()).err())
+          .isEqualTo("Cannot write " + file + ": no such directory\n");
+    }
+  }
+
+  @Test
+  void keepsGoingWhenANodeCannotBeAskedAgain() throws IOException {
+    Path file = directory.resolve("bundle.zip");
+    try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
+      cluster.write("demo-2.log", "the last log");
+      cluster.serve(
+          0,
+          "/v1/groups",
+          count -> {
+            assertThat(directory.resolve("secret.json").toFile().delete()).isTrue();
+            return Map.of("groups", List.of());
+          });
+      FakeCluster.Result result = cluster.run("bundle", "-o", file.toString());
+      assertThat(result.exitCode()).isZero();
+      assertThat(result.out()).contains("Not included: demo/demo-0-*: ");
+    }
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      assertThat(text(zip, "demo/demo-2.log")).isEqualTo("the last log");
     }
   }
 

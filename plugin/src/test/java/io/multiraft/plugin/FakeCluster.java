@@ -40,6 +40,7 @@ final class FakeCluster implements AutoCloseable {
         logs*--previous*) echo 'previous terminated container "node" not found' >&2; exit 1 ;;
         logs*) exec cat "$2.log" ;;
         *json*raftclusters*) exec cat resources.json ;;
+        *json?raftgroup\\ *) exec cat group.json ;;
         *json*pods*) exec cat pods.json ;;
         *json*secret*) exec cat secret.json ;;
         get*raftclusters*) exec cat clusters.txt ;;
@@ -52,6 +53,9 @@ final class FakeCluster implements AutoCloseable {
 
   /** What a command printed. */
   record Result(int exitCode, String out, String err) {}
+
+  /** An answer of a node that refuses a request. */
+  record Problem(int status, String type, String title) {}
 
   private final Path directory;
   private final ObjectMapper json = new ObjectMapper();
@@ -193,7 +197,8 @@ final class FakeCluster implements AutoCloseable {
   private void respond(HttpExchange exchange, Object answer) throws IOException {
     byte[] body = json.writeValueAsBytes(answer);
     exchange.getRequestBody().readAllBytes();
-    exchange.sendResponseHeaders(200, body.length);
+    exchange.sendResponseHeaders(
+        answer instanceof Problem problem ? problem.status() : 200, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();
   }
