@@ -48,6 +48,7 @@ public final class RaftNode implements AutoCloseable {
   private final Duration shutdownTimeout;
   private final Optional<GroupEvents> events;
   private final Map<Integer, LocalMember> members = new ConcurrentHashMap<>();
+  private volatile boolean closed;
 
   private RaftNode(RaftLauncher launcher, Callbacks callbacks, Builder builder) {
     this.launcher = launcher;
@@ -119,12 +120,20 @@ public final class RaftNode implements AutoCloseable {
         launcher.removeGroup(groupId).thenRun(() -> members.remove(groupId)));
   }
 
+  private boolean hasEnded() {
+    return closed || failure().isPresent();
+  }
+
   private GroupMember member(int groupId) {
     return members.computeIfAbsent(
         groupId,
         id ->
             new LocalMember(
-                id, launcher.groups(), callbacks, wanted -> launcher.setMembers(groupId, wanted)));
+                id,
+                launcher.groups(),
+                this::hasEnded,
+                callbacks,
+                wanted -> launcher.setMembers(groupId, wanted)));
   }
 
   /** Returns this node's member of a group; empty if there is none that runs or has failed. */
@@ -165,6 +174,7 @@ public final class RaftNode implements AutoCloseable {
   public void close() {
     long deadline = System.nanoTime() + shutdownTimeout.toNanos();
     launcher.shutdown(shutdownTimeout);
+    closed = true; // only now: writes that meet the handover of a leader are still repeated
     events.ifPresent(told -> told.close(Math.max(0, deadline - System.nanoTime())));
     listenerCalls.close();
     callbacks.close();

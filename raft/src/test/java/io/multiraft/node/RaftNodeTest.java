@@ -9,8 +9,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.multiraft.Codec;
 import io.multiraft.Command;
+import io.multiraft.RaftGroup;
 import io.multiraft.node.client.ClientConfig;
 import io.multiraft.node.client.RaftClient;
+import io.multiraft.node.client.RaftClientException;
 import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.raft.Role;
@@ -39,6 +41,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@link RaftNode} with real sockets and disks. */
 class RaftNodeTest {
+  private static final Command<Long, Long> ADD = Command.of(1, Codec.LONG, Codec.LONG);
+  private static final StateMachineFactory SUMS =
+      StateMachineBuilder.of(AtomicLong::new)
+          .on(ADD, AtomicLong::addAndGet)
+          .snapshot(Codec.LONG, AtomicLong::get, AtomicLong::set)
+          .build();
+
   @TempDir Path directory;
   private final List<RaftNode> nodes = new ArrayList<>();
   private final List<RaftMember> members = new ArrayList<>();
@@ -157,6 +166,22 @@ class RaftNodeTest {
     calls.forEach(RaftNodeTest::assertStopped);
   }
 
+  @Test
+  void exactlyOnceGivesUpWhenItsNodeOrClientIsClosed() throws Exception {
+    start(1);
+    RaftClient client = RaftClient.connect(ClientConfig.of(List.of(members.get(0).endpoint())));
+    List<RaftGroup> groups = List.of(get(nodes.get(0).addGroup(1, SUMS, members)), client.group(1));
+    client.close();
+    nodes.get(0).close();
+    for (RaftGroup group : groups) {
+      assertThatThrownBy(() -> get(group.exactlyOnce(Duration.ofDays(1)).write(ADD, 1L)))
+          .cause()
+          .isInstanceOfSatisfying(
+              RaftClientException.class,
+              failure -> assertThat(failure.kind()).isEqualTo(RaftClientException.Kind.PASSING));
+    }
+  }
+
   private static void assertStopped(CompletableFuture<?> call) {
     assertThatThrownBy(() -> get(call))
         .cause()
@@ -210,17 +235,11 @@ class RaftNodeTest {
   @Test
   void futuresOfClientsCompleteOnTheProgramsExecutor() throws Exception {
     start(1);
-    Command<Long, Long> add = Command.of(1, Codec.LONG, Codec.LONG);
-    StateMachineFactory sums =
-        StateMachineBuilder.of(AtomicLong::new)
-            .on(add, AtomicLong::addAndGet)
-            .snapshot(Codec.LONG, AtomicLong::get, AtomicLong::set)
-            .build();
-    get(get(nodes.get(0).addGroup(1, sums, members)).write(add, 1L));
+    get(get(nodes.get(0).addGroup(1, SUMS, members)).write(ADD, 1L));
     BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     try (RaftClient client =
         RaftClient.connect(ClientConfig.of(List.of(members.get(0).endpoint())))) {
-      assertCompletesOn(tasks, client.group(1, tasks::add).write(add, 2L));
+      assertCompletesOn(tasks, client.group(1, tasks::add).write(ADD, 2L));
     }
   }
 

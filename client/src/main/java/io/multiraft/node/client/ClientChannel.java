@@ -23,6 +23,11 @@ record ClientChannel(RaftClient client, int groupId) implements GroupChannel {
   }
 
   @Override
+  public boolean isClosed() {
+    return client.isClosed();
+  }
+
+  @Override
   public RuntimeException toClientException(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof RaftClientException known

@@ -114,6 +114,10 @@ public final class RaftClient implements AutoCloseable {
     return closed || outstanding.hasRoom();
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   /**
    * Replicates a command. The future completes with the state machine's result after the command is
    * committed and applied.

@@ -14,6 +14,7 @@ import io.multiraft.node.machine.MemberChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The member of a group on this node. There is one object for each group. */
@@ -27,16 +28,18 @@ public final class LocalMember implements GroupMember {
 
   /**
    * @param groups of this node
+   * @param nodeEnded whether this node is closed or has failed
    * @param callbacks completes all futures
    * @param setMembers changes the group's members
    */
   public LocalMember(
       int groupId,
       GroupManager groups,
+      BooleanSupplier nodeEnded,
       Callbacks callbacks,
       Function<List<RaftMember>, CompletableFuture<Void>> setMembers) {
     this.server = new CallbackRaftServer(groupId, groups, callbacks);
-    this.channel = new MemberChannel(groupId, server::running);
+    this.channel = new MemberChannel(groupId, server::running, nodeEnded);
     this.scheduler = Scheduler.on(callbacks);
     this.typed = new TypedGroup(channel, scheduler);
     this.callbacks = callbacks;

@@ -8,14 +8,22 @@ import io.multiraft.node.client.typed.GroupChannel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * One group, through its member in this process.
  *
  * @param member the running member; throws {@link RaftException} if there is none
+ * @param nodeEnded whether the node is closed or has failed
  */
-public record MemberChannel(int groupId, Supplier<RaftServer> member) implements GroupChannel {
+public record MemberChannel(int groupId, Supplier<RaftServer> member, BooleanSupplier nodeEnded)
+    implements GroupChannel {
+  /** For a node that may start again. */
+  public MemberChannel(int groupId, Supplier<RaftServer> member) {
+    this(groupId, member, () -> false);
+  }
+
   @Override
   public CompletableFuture<byte[]> append(byte[] command) {
     try {
@@ -48,10 +56,15 @@ public record MemberChannel(int groupId, Supplier<RaftServer> member) implements
   @Override
   public boolean hasRoom() {
     try {
-      return member.get().hasRoom();
+      return isClosed() || member.get().hasRoom();
     } catch (RaftException e) {
       return true; // the next write says why it fails
     }
+  }
+
+  @Override
+  public boolean isClosed() {
+    return nodeEnded.getAsBoolean();
   }
 
   @Override

@@ -31,6 +31,7 @@ class MemberChannelTest {
           .build()
           .create(1);
   private boolean hasRoom = true;
+  private boolean closed;
 
   private final RaftServer member =
       (RaftServer)
@@ -47,7 +48,8 @@ class MemberChannelTest {
                     default -> throw new UnsupportedOperationException(method.getName());
                   });
 
-  private final RaftGroup group = new TypedGroup(new MemberChannel(1, () -> member), time);
+  private final RaftGroup group =
+      new TypedGroup(new MemberChannel(1, () -> member, () -> closed), time);
 
   private Kind failureOf(CompletableFuture<?> future) {
     while (!future.isDone()) {
@@ -68,6 +70,16 @@ class MemberChannelTest {
     time.step();
     assertThat(ready).isCompleted();
     assertThat(group.ready()).isCompleted();
+  }
+
+  /** The log of a node that has failed stays full. */
+  @Test
+  void readyEndsWithTheNode() {
+    hasRoom = false;
+    CompletableFuture<Void> ready = group.ready();
+    closed = true;
+    time.step();
+    assertThat(ready).isCompleted();
   }
 
   /** The queues of a leader elsewhere cannot be seen here. */

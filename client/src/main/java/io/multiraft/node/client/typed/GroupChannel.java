@@ -13,6 +13,11 @@ public interface GroupChannel {
   /** Whether another write would be accepted now. */
   boolean hasRoom();
 
+  /** Whether all later calls will fail, so that it is useless to repeat one. */
+  default boolean isClosed() {
+    return false;
+  }
+
   /** Returns the exception for the program when a future of this channel failed. */
   RuntimeException toClientException(Throwable failure);
 }

@@ -58,7 +58,7 @@ abstract class RepeatedCall implements Runnable {
 
   /** Tries again after a while. */
   final void repeat(RuntimeException failure) {
-    if (scheduler.nanoTime() - deadlineNanos >= 0) {
+    if (channel.isClosed() || scheduler.nanoTime() - deadlineNanos >= 0) {
       fail(failure);
     } else {
       scheduler.schedule(this, MIN_BACKOFF_NANOS << Math.min(failures++, MAX_DOUBLINGS));
