@@ -39,6 +39,9 @@ public final class DurableSnapshots implements StateSource {
   /** Where the durable state ends. Only a state machine on disk has one without a snapshot. */
   private Optional<SnapshotMeta> newest;
 
+  /** The index of {@link #newest}, which each applied batch asks for; 0 if there is none. */
+  private long newestIndex;
+
   private Optional<SnapshotMeta> newestFile;
   private volatile long lastFileBytes;
 
@@ -56,6 +59,7 @@ public final class DurableSnapshots implements StateSource {
     this.log = log;
     this.beginning = beginning;
     this.newest = newest;
+    this.newestIndex = newest.map(SnapshotMeta::index).orElse(0L);
     this.newestFile = newest.filter(this::hasFile);
   }
 
@@ -92,7 +96,7 @@ public final class DurableSnapshots implements StateSource {
 
   /** Index of the last entry in the durable state, 0 if there is none. */
   public long index() {
-    return newest.map(SnapshotMeta::index).orElse(0L);
+    return newestIndex;
   }
 
   /** Index of the newest snapshot; 0 if there is none, or it is known to be damaged. */
@@ -113,7 +117,7 @@ public final class DurableSnapshots implements StateSource {
   /** Adds a durable snapshot. */
   public void add(SnapshotMeta meta) {
     if (meta.index() >= index()) {
-      newest = Optional.of(meta);
+      synced(meta);
     }
     if (meta.index() >= snapshotIndex()) {
       newestFile = Optional.of(meta);
@@ -123,6 +127,7 @@ public final class DurableSnapshots implements StateSource {
   /** A state machine on disk is durable up to there. */
   void synced(SnapshotMeta meta) {
     newest = Optional.of(meta);
+    newestIndex = meta.index();
   }
 
   /** Index of the newest snapshot, 0 for none. */
