@@ -117,7 +117,7 @@ public final class DurableSnapshots implements StateSource {
   /** Adds a durable snapshot. */
   public void add(SnapshotMeta meta) {
     if (meta.index() >= index()) {
-      synced(meta);
+      setNewest(meta);
     }
     if (meta.index() >= snapshotIndex()) {
       newestFile = Optional.of(meta);
@@ -126,6 +126,10 @@ public final class DurableSnapshots implements StateSource {
 
   /** A state machine on disk is durable up to there. */
   void synced(SnapshotMeta meta) {
+    setNewest(meta);
+  }
+
+  private void setNewest(SnapshotMeta meta) {
     newest = Optional.of(meta);
     newestIndex = meta.index();
   }

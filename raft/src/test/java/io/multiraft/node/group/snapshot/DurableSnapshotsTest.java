@@ -41,4 +41,20 @@ class DurableSnapshotsTest {
     saved.add(late);
     assertThat(saved.newest()).contains(new AppliedPosition(61, 5, CONFIG));
   }
+
+  @Test
+  void indexIsThatOfTheNewestSnapshotOrSync() throws Exception {
+    SnapshotStore store = SnapshotStore.open(new SimulatedFiles(), Path.of("/data"), 0);
+    Optional<SnapshotMeta> recovered = Optional.of(new SnapshotMeta(10, 5, CONFIG));
+    DurableSnapshots saved =
+        new DurableSnapshots(3, store, WHOLE, AppliedPosition.beginning(CONFIG), recovered);
+    assertThat(saved.index()).isEqualTo(10);
+
+    saved.add(new SnapshotMeta(20, 5, CONFIG));
+    assertThat(saved.index()).isEqualTo(20);
+
+    saved.synced(new SnapshotMeta(40, 5, CONFIG));
+    saved.add(new SnapshotMeta(30, 5, CONFIG));
+    assertThat(saved.index()).isEqualTo(40);
+  }
 }
