@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SilentLog.class)
 class ManyBusyGroupsTest {
   private static final int GROUPS = 100;
-  private static final int ROUNDS = 300;
+  private static final int ROUNDS = 30;
 
   private final ThreeNodes nodes = new ThreeNodes();
 

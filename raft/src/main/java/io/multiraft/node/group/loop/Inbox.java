@@ -19,7 +19,7 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   private static final int CACHED_SLICES = 64;
 
   /** Finding the working set pays only for a group that needs it this often. */
-  private static final int BUSY_SLICES = 256;
+  private static final int BUSY_SLICES = 16;
 
   private final LoopMember group;
 

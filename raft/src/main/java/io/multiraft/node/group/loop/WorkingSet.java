@@ -36,11 +36,15 @@ final class WorkingSet {
     for (int i = 0; i < found.size(); i++) {
       Object owner = found.get(i);
       if (owner instanceof List<?> list) {
-        list.stream()
-            .filter(element -> !MARKED.get(element.getClass()).isEmpty())
-            .forEach(element -> add(element, found));
+        for (Object element : list) {
+          if (!MARKED.get(element.getClass()).isEmpty()) {
+            add(element, found);
+          }
+        }
       } else {
-        MARKED.get(owner.getClass()).forEach(field -> add(valueOf(field, owner), found));
+        for (Field field : MARKED.get(owner.getClass())) {
+          add(valueOf(field, owner), found);
+        }
       }
     }
     return found.toArray();
@@ -48,7 +52,12 @@ final class WorkingSet {
 
   @SuppressWarnings("ReferenceEquality") // equal objects are still in two places
   private static void add(Object object, List<Object> found) {
-    if (object != null && found.stream().noneMatch(known -> known == object)) {
+    for (int i = 0; i < found.size(); i++) {
+      if (found.get(i) == object) {
+        return;
+      }
+    }
+    if (object != null) {
       found.add(object);
     }
   }
