@@ -29,6 +29,8 @@ import picocli.CommandLine.Spec;
 final class DiscardCommand implements Runnable {
   private static final int TIMEOUT_SECONDS = 120;
   private static final long POLL_INTERVAL_MILLIS = 250;
+  private static final int MAX_PATCH_ATTEMPTS = 10;
+  private static final String ENTRIES = "/spec/discardedGroups";
 
   @ParentCommand private KubectlRaft raft;
   @Spec private CommandSpec spec;
@@ -125,27 +127,57 @@ final class DiscardCommand implements Runnable {
       RetainedGroups groups,
       List<RetainedGroup> shown)
       throws InterruptedException {
-    String inNamespace = "--namespace=" + cluster.namespace();
-    JsonNode named =
-        groups.others(
-            kubectl.get("raftcluster", cluster.name(), inNamespace).at("/spec/discardedGroups"),
-            shown);
-    int deleted = 0;
-    for (List<RetainedGroup> batch : groups.batches(named.size())) {
-      patch(kubectl, cluster, RetainedGroups.patch(named, batch));
+    // An interrupted command leaves entries of deleted groups behind.
+    List<JsonNode> leftovers =
+        RetainedGroups.entriesOfOthers(read(kubectl, cluster).at(ENTRIES), shown);
+    List<RetainedGroup> deleted = new ArrayList<>();
+    RetainedGroups remaining = groups;
+    List<RetainedGroup> batch = requestNextBatch(kubectl, cluster, remaining, deleted, leftovers);
+    while (!batch.isEmpty()) {
       awaitDeleted(nodes, batch);
-      deleted += batch.size();
+      deleted.addAll(batch);
       if (!document.isPresent()) {
         spec.commandLine()
             .getOut()
-            .printf("Deleted %,d of %,d groups%n", deleted, groups.all().size());
+            .printf("Deleted %,d of %,d groups%n", deleted.size(), groups.all().size());
       }
+      remaining = remaining.without(batch);
+      batch = requestNextBatch(kubectl, cluster, remaining, deleted, leftovers);
     }
-    patch(kubectl, cluster, RetainedGroups.patch(named, List.of()));
   }
 
-  private static void patch(Kubectl kubectl, Cluster cluster, String patch) {
-    kubectl.patch("raftcluster", cluster.namespace(), cluster.name(), patch);
+  /**
+   * Adds the next groups to {@code spec.discardedGroups}, and removes the entries of deleted groups
+   * and the leftovers. All other entries stay.
+   *
+   * @return the groups to wait for; empty if none remain
+   */
+  private static List<RetainedGroup> requestNextBatch(
+      Kubectl kubectl,
+      Cluster cluster,
+      RetainedGroups remaining,
+      List<RetainedGroup> deleted,
+      List<JsonNode> leftovers) {
+    for (int attempt = 0; attempt < MAX_PATCH_ATTEMPTS; attempt++) {
+      JsonNode resource = read(kubectl, cluster);
+      List<JsonNode> kept =
+          RetainedGroups.entriesOfOthers(resource.at(ENTRIES), deleted).stream()
+              .filter(entry -> !leftovers.contains(entry))
+              .toList();
+      List<RetainedGroup> batch = remaining.nextBatch(kept);
+      String patch =
+          RetainedGroups.patch(resource.at("/metadata/resourceVersion").asText(), kept, batch);
+      if (kubectl.patchUnlessChanged("raftcluster", cluster.namespace(), cluster.name(), patch)) {
+        return batch;
+      }
+    }
+    throw new CommandFailure(
+        "Cannot update spec.discardedGroups: RaftCluster %s was changed by others %d times in a row. Run the command again."
+            .formatted(cluster.name(), MAX_PATCH_ATTEMPTS));
+  }
+
+  private static JsonNode read(Kubectl kubectl, Cluster cluster) {
+    return kubectl.get("raftcluster", cluster.name(), "--namespace=" + cluster.namespace());
   }
 
   private static void awaitDeleted(List<NodeApi> nodes, List<RetainedGroup> batch)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.multiraft.plugin.OutputDocuments.GroupRef;
 import io.multiraft.plugin.OutputDocuments.KeptGroup;
 import java.util.ArrayList;
@@ -74,17 +75,15 @@ record RetainedGroups(List<RetainedGroup> all) {
   }
 
   /**
-   * Returns the entries of {@code spec.discardedGroups} that somebody else still needs. An
-   * interrupted command leaves entries behind, for which there would be no room a second time.
+   * Returns the entries of {@code spec.discardedGroups} that name none of these groups.
    *
    * @param named all entries
-   * @param shown all groups on the nodes
    */
-  JsonNode others(JsonNode named, Collection<RetainedGroup> shown) {
-    ArrayNode others = new ObjectMapper().createArrayNode();
+  static List<JsonNode> entriesOfOthers(
+      Iterable<JsonNode> named, Collection<RetainedGroup> groups) {
+    List<JsonNode> others = new ArrayList<>();
     for (JsonNode entry : named) {
-      if (shown.stream().anyMatch(one -> one.isNamedBy(entry))
-          && all.stream().noneMatch(one -> one.isNamedBy(entry))) {
+      if (groups.stream().noneMatch(one -> one.isNamedBy(entry))) {
         others.add(entry);
       }
     }
@@ -92,38 +91,48 @@ record RetainedGroups(List<RetainedGroup> all) {
   }
 
   /**
-   * Splits the groups into batches that fit into {@code spec.discardedGroups}.
+   * Returns the groups that {@code spec.discardedGroups} names already, and as many others as fit.
    *
-   * @param named number of entries that the resource has already
+   * @param named the entries that are there already
    */
-  List<List<RetainedGroup>> batches(int named) {
-    int room = MAX_DISCARDED - named;
-    if (room <= 0) {
+  List<RetainedGroup> nextBatch(List<JsonNode> named) {
+    int room = MAX_DISCARDED - named.size();
+    List<RetainedGroup> batch = new ArrayList<>();
+    for (RetainedGroup one : all) {
+      if (named.stream().anyMatch(one::isNamedBy)) {
+        batch.add(one);
+      } else if (room > 0) {
+        batch.add(one);
+        room--;
+      }
+    }
+    if (batch.isEmpty() && !all.isEmpty()) {
       throw new CommandFailure(
           "spec.discardedGroups of the RaftCluster is full of other groups. Try again when the"
               + " operator has deleted them.");
     }
-    List<List<RetainedGroup>> batches = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += room) {
-      batches.add(all.subList(from, Math.min(all.size(), from + room)));
-    }
-    return batches;
+    return batch;
+  }
+
+  RetainedGroups without(List<RetainedGroup> batch) {
+    return new RetainedGroups(all.stream().filter(one -> !batch.contains(one)).toList());
   }
 
   /**
    * Returns a merge patch that adds these groups to {@code spec.discardedGroups}.
    *
+   * @param resourceVersion of the RaftCluster; the patch conflicts with any other
    * @param named the entries that are there already, which stay
    */
-  static String patch(JsonNode named, List<RetainedGroup> batch) {
-    ObjectMapper json = new ObjectMapper();
-    ArrayNode entries = json.createArrayNode();
-    named.forEach(entries::add);
+  static String patch(String resourceVersion, List<JsonNode> named, List<RetainedGroup> batch) {
+    ObjectNode patch = new ObjectMapper().createObjectNode();
+    patch.putObject("metadata").put("resourceVersion", resourceVersion);
+    ArrayNode entries = patch.putObject("spec").putArray("discardedGroups").addAll(named);
     for (RetainedGroup one : batch) {
-      entries.addObject().put("groupId", one.groupId()).put("uid", one.resourceUid());
+      if (named.stream().noneMatch(one::isNamedBy)) {
+        entries.addObject().put("groupId", one.groupId()).put("uid", one.resourceUid());
+      }
     }
-    return json.createObjectNode()
-        .set("spec", json.createObjectNode().set("discardedGroups", entries))
-        .toString();
+    return patch.toString();
   }
 }

@@ -29,7 +29,11 @@ import picocli.CommandLine;
 final class FakeCluster implements AutoCloseable {
   static final int NODES = 3;
 
-  /** Prints the file for the called command; {@code logs POD} prints POD.log. */
+  /**
+   * Prints the file for the called command; {@code logs POD} prints POD.log. Just before a patch of
+   * the RaftCluster, cluster.next replaces cluster.json. A patch for another resourceVersion than
+   * that in version.txt conflicts; the others are added to the file "patches".
+   */
   private static final String KUBECTL =
       """
       #!/bin/sh
@@ -39,6 +43,14 @@ final class FakeCluster implements AutoCloseable {
         *--follow*) echo $$ >>followers; cat "$2.new"; exec sleep 60 ;;
         logs*--previous*) echo 'previous terminated container "node" not found' >&2; exit 1 ;;
         logs*) exec cat "$2.log" ;;
+        patch?raftcluster*)
+          [ -f cluster.next ] && mv cluster.next cluster.json
+          case "$*" in
+            *resourceVersion?:?"$(cat version.txt)"?}*) ;;
+            *resourceVersion*) echo 'Error from server (Conflict): modified' >&2; exit 1 ;;
+          esac
+          echo "$7" >>patches ;;
+        *json?raftcluster\\ *) exec cat cluster.json ;;
         *json*raftclusters*) exec cat resources.json ;;
         *json?raftgroup\\ *) exec cat group.json ;;
         *json*pods*) exec cat pods.json ;;

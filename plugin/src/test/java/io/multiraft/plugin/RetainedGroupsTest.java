@@ -3,6 +3,7 @@ package io.multiraft.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.multiraft.plugin.RetainedGroups.RetainedGroup;
 import java.util.List;
@@ -39,29 +40,44 @@ class RetainedGroupsTest {
             IntStream.rangeClosed(1, 250)
                 .mapToObj(id -> new RetainedGroup(id, "retained:orphaned:u", "a", "one"))
                 .toList());
-    assertThat(groups.batches(0)).extracting(List::size).containsExactly(100, 100, 50);
-    assertThat(groups.batches(20)).extracting(List::size).containsExactly(80, 80, 80, 10);
-    assertThatThrownBy(() -> groups.batches(100)).isInstanceOf(CommandFailure.class);
+    assertThat(groups.nextBatch(List.of())).isEqualTo(groups.all().subList(0, 100));
+    assertThat(groups.nextBatch(entries(1_000, 20))).hasSize(80);
+    assertThat(groups.without(groups.all().subList(0, 200)).nextBatch(List.of())).hasSize(50);
+    assertThatThrownBy(() -> groups.nextBatch(entries(1_000, 100)))
+        .isInstanceOf(CommandFailure.class);
+    assertThat(groups.nextBatch(entries(101, 100)))
+        .as("another run has named them")
+        .isEqualTo(groups.all().subList(100, 200));
+  }
+
+  private static List<JsonNode> entries(int firstId, int count) {
+    ObjectMapper json = new ObjectMapper();
+    return IntStream.range(firstId, firstId + count)
+        .<JsonNode>mapToObj(id -> json.createObjectNode().put("groupId", id).put("uid", "u"))
+        .toList();
   }
 
   /** An interrupted command has left its entries behind. */
   @Test
-  void keepsOnlyEntriesOfOtherGroupsThatNodesStillShow() throws Exception {
+  void findsEntriesOfGroupsThatNoNodeShows() throws Exception {
     var named =
         new ObjectMapper()
             .readTree(
                 "[{\"groupId\":2,\"uid\":\"u2\"},{\"groupId\":3,\"uid\":\"u3\"},"
                     + "{\"groupId\":4,\"uid\":\"former\"},{\"groupId\":9,\"uid\":\"deleted\"}]");
-    RetainedGroups selected = RetainedGroups.of(SHOWN, Optional.empty(), false);
-    assertThat(selected.others(named, SHOWN)).hasToString("[{\"groupId\":3,\"uid\":\"u3\"}]");
+    assertThat(RetainedGroups.entriesOfOthers(named, SHOWN))
+        .containsExactly(named.get(2), named.get(3));
   }
 
   @Test
-  void patchNamesGroupsByTheUidOfTheirRaftGroup() throws Exception {
-    var named = new ObjectMapper().readTree("[{\"groupId\":9,\"uid\":\"mine\"}]");
-    assertThat(RetainedGroups.patch(named, SHOWN.subList(2, 4)))
+  void patchNamesEachGroupOnceByTheUidOfItsRaftGroup() throws Exception {
+    var named =
+        new ObjectMapper()
+            .readTree("[{\"groupId\":9,\"uid\":\"mine\"},{\"groupId\":2,\"uid\":\"u2\"}]");
+    assertThat(RetainedGroups.patch("5", List.of(named.get(0), named.get(1)), SHOWN.subList(2, 4)))
         .isEqualTo(
-            "{\"spec\":{\"discardedGroups\":[{\"groupId\":9,\"uid\":\"mine\"},"
+            "{\"metadata\":{\"resourceVersion\":\"5\"},"
+                + "\"spec\":{\"discardedGroups\":[{\"groupId\":9,\"uid\":\"mine\"},"
                 + "{\"groupId\":2,\"uid\":\"u2\"},{\"groupId\":3,\"uid\":\"u3\"}]}}");
   }
 }
