@@ -1,20 +1,14 @@
 package io.multiraft.plugin;
 
-import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-
 import io.multiraft.plugin.Resources.Cluster;
 import io.multiraft.plugin.Resources.Group;
 import io.multiraft.plugin.Resources.Member;
 import io.multiraft.plugin.Resources.Pod;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -58,36 +52,23 @@ final class BackupCommand implements Callable<Integer> {
             .orElseThrow(
                 () -> new CommandFailure("No node with a member of " + group.name() + " is ready"));
     Path target = file == null ? Path.of(group.name() + ".backup") : file;
-    if (Files.exists(target, NOFOLLOW_LINKS) && !Files.isRegularFile(target, NOFOLLOW_LINKS)) {
+    if (!OutputFile.isReplaceable(target)) {
       throw new CommandFailure(target + " is a directory, link or device. Name a file with -o.");
     }
     try (NodeApi api = NodeApi.open(kubectl, pod, Credentials.of(kubectl, cluster))) {
-      long bytes = write(api, group, target);
+      OutputFile.replace(
+          target,
+          unfinished -> {
+            try (OutputStream out = Files.newOutputStream(unfinished)) {
+              api.backup(group.groupId(), group.uid(), out);
+            }
+          });
       spec.commandLine()
           .getOut()
-          .printf("Wrote %s: %,d bytes from %s%n", target, bytes, pod.name());
+          .printf("Wrote %s: %,d bytes from %s%n", target, Files.size(target), pod.name());
       return 0;
     } catch (IOException e) {
       throw CommandFailure.cannotWrite(target, e);
-    }
-  }
-
-  /** The file gets its name only once it is complete and on disk. */
-  private static long write(NodeApi api, Group group, Path target) throws IOException {
-    Path unfinished =
-        Files.createFile(
-            target.resolveSibling(target.getFileName() + "." + UUID.randomUUID() + ".part"));
-    unfinished.toFile().deleteOnExit(); // for Ctrl-C
-    try {
-      long bytes;
-      try (FileChannel out = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-        bytes = api.backup(group.groupId(), group.uid(), Channels.newOutputStream(out));
-        out.force(true);
-      }
-      Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-      return bytes;
-    } finally {
-      Files.deleteIfExists(unfinished);
     }
   }
 }

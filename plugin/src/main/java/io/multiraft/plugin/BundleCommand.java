@@ -44,9 +44,19 @@ final class BundleCommand implements Callable<Integer> {
       file = Path.of("multiraft-" + now + ".zip");
     }
     PrintWriter out = spec.commandLine().getOut();
-    try (Bundle bundle = new Bundle(file)) {
-      new BundleCollector(kubectl, resources, raft.scope(), bundle).run();
-      bundle.problems().forEach(problem -> out.println("Not included: " + problem));
+    OutputFile.Content content =
+        zip -> {
+          try (Bundle bundle = new Bundle(zip)) {
+            new BundleCollector(kubectl, resources, raft.scope(), bundle).run();
+            bundle.problems().forEach(problem -> out.println("Not included: " + problem));
+          }
+        };
+    try {
+      if (OutputFile.isReplaceable(file)) {
+        OutputFile.replace(file, content);
+      } else {
+        content.writeTo(file); // a link, pipe or device must stay what it is
+      }
     } catch (IOException e) {
       throw CommandFailure.cannotWrite(file, e);
     }

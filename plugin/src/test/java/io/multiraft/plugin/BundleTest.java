@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,34 @@ class BundleTest {
       assertThat(cluster.run("bundle", "-o", file.toString()).err())
           .isEqualTo("Cannot write " + file + ": no such directory\n");
     }
+  }
+
+  /** Two pods of the same name make the zip file refuse an entry. */
+  @Test
+  void failureKeepsTheEarlierFileAndLeavesNoOther(@TempDir Path output) throws IOException {
+    Path earlier = Files.writeString(output.resolve("earlier.zip"), "earlier");
+    try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
+      String pods = Files.readString(directory.resolve("pods.json"));
+      cluster.write("pods.json", pods.replace("demo-1", "demo-0"));
+      cluster.write("demo-0.log", "a log");
+      for (Path file : List.of(earlier, output.resolve("new.zip"))) {
+        assertThat(cluster.run("bundle", "-o", file.toString()).err())
+            .startsWith("Cannot write " + file);
+      }
+    }
+    assertThat(output.toFile().list()).containsExactly("earlier.zip");
+    assertThat(earlier).hasContent("earlier");
+  }
+
+  @Test
+  void writesThroughALink() throws IOException {
+    Path file = Files.createFile(directory.resolve("bundle.zip"));
+    Path link = Files.createSymbolicLink(directory.resolve("link"), file);
+    try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
+      assertThat(cluster.run("bundle", "-o", link.toString()).exitCode()).isZero();
+    }
+    assertThat(link).isSymbolicLink();
+    assertThat(file).isNotEmptyFile();
   }
 
   @Test
