@@ -328,7 +328,8 @@ public final class RaftLauncher implements AutoCloseable {
    *     higher than all that the group has ever used
    * @return completes when the change is committed and the data of removed members may be deleted.
    *     Fails with {@link MembershipException} if this member does not lead or the leader refuses a
-   *     step, and with {@link RefusedException} if a node has no member that could join
+   *     step, and with {@link RefusedException} if a node has no member that could join, or one
+   *     with another server id
    * @throws IllegalArgumentException if no group can have these members
    */
   public CompletableFuture<Void> setMembers(int groupId, List<RaftMember> members) {

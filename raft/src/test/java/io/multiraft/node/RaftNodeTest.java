@@ -15,6 +15,7 @@ import io.multiraft.node.client.RaftClient;
 import io.multiraft.node.client.RaftClientException;
 import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.group.StateMachineFactory;
+import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import java.io.IOException;
@@ -199,7 +200,20 @@ class RaftNodeTest {
     assertStopped(leader.setMembers(members));
   }
 
-  /** The learner has another server id than the member on its node, so it never catches up. */
+  @Test
+  void setMembersRefusesAnotherServerIdThanTheNodeHas() throws Exception {
+    start(2);
+    List<RaftMember> first = members.subList(0, 1);
+    GroupMember leader = get(nodes.get(0).addGroup(1, id -> new CounterMachine(), first));
+    get(leader.server().readBarrier());
+    get(nodes.get(1).addGroup(1, id -> new CounterMachine(), first, o -> o.joiningAs(3)));
+    assertThatThrownBy(() -> get(leader.setMembers(members)))
+        .cause()
+        .isInstanceOf(RefusedException.class)
+        .hasMessageContaining(members.get(1).endpoint() + " has server id 3, not 2");
+  }
+
+  /** The learner's node is down, so it never catches up. */
   @Test
   void setMembersStopsWaitingForLearnerWhenLeaderStops() throws Exception {
     start(2);
@@ -207,11 +221,11 @@ class RaftNodeTest {
     GroupMember leader = get(nodes.get(0).addGroup(1, id -> new CounterMachine(), first));
     int moreThanLearnersMayLag = 2_000;
     get(leader.server().appendBatch(Collections.nCopies(moreThanLearnersMayLag, new byte[] {'a'})));
-    get(nodes.get(1).addGroup(1, id -> new CounterMachine(), first, o -> o.joiningAs(3)));
+    ServerConfig learner = members.get(1).on(nodes.get(1).self()).toServerConfig().asLearner();
+    nodes.get(1).close();
+    long index = leader.status().configurationIndex();
+    get(leader.server().changeMembership(index, new MembershipChange.AddLearner(learner)));
     CompletableFuture<Void> grown = leader.setMembers(members);
-    Awaitility.await()
-        .atMost(60, TimeUnit.SECONDS)
-        .until(() -> leader.status().members().size() == 2);
     nodes.get(0).close();
     assertStopped(grown);
   }

@@ -9,6 +9,7 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Asks a node for its report on a group. */
 final class InfoCall implements Call {
@@ -57,7 +58,10 @@ final class InfoCall implements Call {
                   node,
                   ResultCode.OK,
                   response.accepted(),
-                  Optional.of(GroupInfo.fromBytes(response.context())));
+                  Optional.of(GroupInfo.fromBytes(response.context())),
+                  response.sourceId() > 0
+                      ? OptionalInt.of(response.sourceId())
+                      : OptionalInt.empty());
     } catch (FrameException e) {
       onConnectionLost(connection, true, e.getMessage());
       throw e;

@@ -85,6 +85,13 @@ final class WantedMembers {
     if (member.node().filter(node -> !node.equals(report.node())).isPresent()) {
       throw refused(Refusal.OTHER_INCARNATION, "%s is now %s".formatted(member, report.node()));
     }
+    int serverId = report.serverId().orElse(member.serverId());
+    if (serverId != member.serverId()) {
+      throw refused(
+          Refusal.NOT_A_MEMBER,
+          "the member of group %d at %s has server id %d, not %d"
+              .formatted(groupId, member.endpoint(), serverId, member.serverId()));
+    }
     return member.on(report.node()).toServerConfig();
   }
 

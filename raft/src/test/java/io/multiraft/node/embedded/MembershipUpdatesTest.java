@@ -10,6 +10,7 @@ import io.multiraft.node.RaftMember;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.client.GroupReport;
+import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.MembershipChange.AddLearner;
@@ -56,7 +57,7 @@ class MembershipUpdatesTest {
     return members;
   }
 
-  /** Every node has a member that waits to be added. */
+  /** Every node has a member that waits to be added, with the id of the node. */
   private static CompletableFuture<GroupReport> report(String endpoint, int groupId) {
     int nodeId = Integer.parseInt(endpoint.replaceAll("node-|:1", ""));
     ClusterConfig none = ClusterConfig.initial(List.of());
@@ -65,7 +66,8 @@ class MembershipUpdatesTest {
             new NodeRef(nodeId, DISK),
             ResultCode.OK,
             false,
-            Optional.of(new GroupInfo(OptionalInt.empty(), none, none))));
+            Optional.of(new GroupInfo(OptionalInt.empty(), none, none)),
+            OptionalInt.of(nodeId)));
   }
 
   private static void await(CompletableFuture<?> future) throws Exception {
@@ -121,6 +123,19 @@ class MembershipUpdatesTest {
     assertThat(update).isNotDone();
     leader.commit();
     await(update);
+    assertThat(leader.servers.keySet()).containsExactly(1, 2, 3);
+  }
+
+  @Test
+  void refusesNewMemberThatJoinedWithAnotherServerId() {
+    List<RaftMember> wanted = members(1, 2, 3);
+    wanted.add(RaftMember.of(4, endpoint(5)));
+    CompletableFuture<Void> update = updates.start(leader, wanted);
+    assertThat(update).isCompletedExceptionally();
+    assertThatThrownBy(update::join)
+        .cause()
+        .isInstanceOf(RefusedException.class)
+        .hasMessage("the member of group 7 at node-5:1 has server id 5, not 4");
     assertThat(leader.servers.keySet()).containsExactly(1, 2, 3);
   }
 
