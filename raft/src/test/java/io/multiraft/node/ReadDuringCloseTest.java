@@ -1,6 +1,7 @@
 package io.multiraft.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.log.file.NioFileLayer;
@@ -20,13 +21,20 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReadDuringCloseTest {
+  private static final String ENDPOINT = "127.0.0.1:1";
+
+  /** Runs on the loop of this number. A shutdown waits for the port and a client on the others. */
+  private static final int GROUP = 2;
+
   @TempDir private Path directory;
+  private Observed transport;
 
   /** Runs once, after this thread has next given a task to an event loop. */
   private static final ThreadLocal<Runnable> AFTER_EXECUTE = new ThreadLocal<>();
@@ -34,28 +42,9 @@ class ReadDuringCloseTest {
   /** The reader's thread pauses after its barrier was queued, until the node is closed. */
   @Test
   void readEndsIfNodeClosesAfterItsBarrier() throws Exception {
-    NodeConfig config =
-        NodeConfig.builder(directory, 1, new InetSocketAddress("127.0.0.1", 0))
-            .advertise("127.0.0.1:1")
-            .plaintextPeers()
-            .build();
-    MultiraftNode node =
-        MultiraftNode.start(
-            config,
-            groupId -> new CounterMachine(),
-            NodeServices.of(Protocols.none()),
-            NodeThreads.named(),
-            fatal -> {},
-            new NioFileLayer(),
-            Observed::new);
+    MultiraftNode node = start();
     try {
-      List<ServerConfig> members =
-          List.of(ServerConfig.voter(1, config.advertise(), node.self().toAux()));
-      GroupSpec spec = GroupSpec.bootstrap(1, "uid", "g", "default", members);
-      node.groups().add(List.of(spec)).get(60, TimeUnit.SECONDS);
-      RaftServer server = node.groups().byId(1).orElseThrow();
-      server.readBarrier().get(60, TimeUnit.SECONDS);
-
+      RaftServer server = addGroup(node);
       AFTER_EXECUTE.set(
           () -> {
             server.readBarrier().join(); // the one before it has passed, too
@@ -70,6 +59,67 @@ class ReadDuringCloseTest {
     }
   }
 
+  /** The loop confirms two reads at once, and hangs between them until the workers have ended. */
+  @Test
+  void readEndsIfStoppingGroupsTimesOut() throws Exception {
+    MultiraftNode node = start();
+    try {
+      RaftServer server = addGroup(node);
+      Thread worker = server.read(machine -> Thread.currentThread()).get(60, TimeUnit.SECONDS);
+      CompletableFuture<Void> hangs = new CompletableFuture<>();
+      CompletableFuture<CompletableFuture<String>> read = new CompletableFuture<>();
+      transport.stopClock(); // no time slice ends between the two reads
+      transport
+          .eachLoop()
+          .get(GROUP)
+          .execute(
+              () -> {
+                server
+                    .readBarrier()
+                    .thenRun(
+                        () -> {
+                          hangs.complete(null);
+                          assertThatCode(() -> worker.join(60_000)).doesNotThrowAnyException();
+                        });
+                read.complete(server.read(machine -> "state"));
+              });
+      hangs.get(60, TimeUnit.SECONDS);
+      node.shutdown(0);
+      assertThat(read.join().exceptionally(this::stopped)).isCompletedWithValue("stopped");
+    } finally {
+      node.shutdown(0);
+    }
+  }
+
+  private MultiraftNode start() throws Exception {
+    NodeConfig config =
+        NodeConfig.builder(directory, 1, new InetSocketAddress("127.0.0.1", 0))
+            .advertise(ENDPOINT)
+            .plaintextPeers()
+            .threads(3, 1)
+            .build();
+    return MultiraftNode.start(
+        config,
+        groupId -> new CounterMachine(),
+        NodeServices.of(Protocols.none()),
+        NodeThreads.named(),
+        fatal -> {},
+        new NioFileLayer(),
+        sockets -> {
+          transport = new Observed(sockets);
+          return transport;
+        });
+  }
+
+  private static RaftServer addGroup(MultiraftNode node) throws Exception {
+    List<ServerConfig> members = List.of(ServerConfig.voter(1, ENDPOINT, node.self().toAux()));
+    GroupSpec spec = GroupSpec.bootstrap(GROUP, "uid", "g", "default", members);
+    node.groups().add(List.of(spec)).get(60, TimeUnit.SECONDS);
+    RaftServer server = node.groups().byId(GROUP).orElseThrow();
+    server.readBarrier().get(60, TimeUnit.SECONDS);
+    return server;
+  }
+
   private String stopped(Throwable failure) {
     assertThat(((RaftException) failure.getCause()).reason())
         .isEqualTo(RaftException.Reason.STOPPED);
@@ -78,9 +128,19 @@ class ReadDuringCloseTest {
 
   private static final class Observed implements NodeTransport {
     private final NodeTransport sockets;
+    private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
     Observed(NodeTransport sockets) {
       this.sockets = sockets;
+    }
+
+    void stopClock() {
+      stoppedAt = OptionalLong.of(sockets.nanoTime());
+    }
+
+    @Override
+    public long nanoTime() {
+      return stoppedAt.orElseGet(sockets::nanoTime);
     }
 
     @Override

@@ -42,6 +42,11 @@ final class SimulatedWorkers implements Workers {
   }
 
   @Override
+  public Executor queries() {
+    return apply();
+  }
+
+  @Override
   public Executor longTasks() {
     return task -> later(LONG_TASK_NANOS, task);
   }

@@ -30,7 +30,7 @@ final class WorkerPool implements Executor, AutoCloseable {
   private final long stuckNanos;
   private final Consumer<Throwable> onFatal;
   private int replaced;
-  private boolean closed;
+  private volatile boolean closed;
 
   /**
    * @param name for the log
@@ -67,6 +67,12 @@ final class WorkerPool implements Executor, AutoCloseable {
   @Override
   public void execute(Runnable task) {
     tasks.add(task);
+  }
+
+  /** Like {@link #execute}, but returns false instead of dropping a task after {@link #close}. */
+  boolean tryExecute(Runnable task) {
+    tasks.add(task); // first: if the pool is still open afterwards, the task is ahead of every END
+    return !closed || !tasks.remove(task);
   }
 
   /** Replaces stuck workers; called periodically. */

@@ -8,10 +8,12 @@ import java.util.function.LongSupplier;
  * Executors for blocking tasks of a node's groups.
  *
  * @param apply runs state machines: many short tasks
+ * @param queries like {@code apply}, but throws once the node is closed
  * @param longTasks writes, reads and restores snapshots
  * @param nanoTime the node's clock
  */
-public record WorkerPools(Executor apply, Executor longTasks, LongSupplier nanoTime) {
+public record WorkerPools(
+    Executor apply, Executor queries, Executor longTasks, LongSupplier nanoTime) {
   /** A task without progress for this long counts as stuck. */
   public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(10);
 }

@@ -1,5 +1,6 @@
 package io.multiraft.node.group.loop;
 
+import io.multiraft.node.RaftException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
@@ -46,6 +47,15 @@ public final class WorkerThreads implements Workers {
   @Override
   public Executor apply() {
     return apply;
+  }
+
+  @Override
+  public Executor queries() {
+    return task -> {
+      if (!apply.tryExecute(task)) {
+        throw new RaftException(RaftException.Reason.STOPPED, "the node was closed");
+      }
+    };
   }
 
   @Override

@@ -10,6 +10,12 @@ public interface Workers extends AutoCloseable {
   /** Runs state machines: many short tasks. */
   Executor apply();
 
+  /**
+   * Like {@link #apply}, for tasks that a caller waits for. Throws {@link
+   * io.multiraft.node.RaftException} instead of dropping a task after {@link #close}.
+   */
+  Executor queries();
+
   /** Writes, reads and restores snapshots, which may take minutes. */
   Executor longTasks();
 

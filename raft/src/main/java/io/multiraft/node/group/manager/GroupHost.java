@@ -156,7 +156,8 @@ public final class GroupHost implements AutoCloseable {
     peering.dispatcher().registerNode(nodes);
     register.addListener(nodes::observeBoot);
     CatchUpWindows catchUp = new CatchUpWindows(raftConfig.limits().maxInFlightBytes(), clock);
-    WorkerPools pools = new WorkerPools(workers.apply(), workers.longTasks(), clock);
+    WorkerPools pools =
+        new WorkerPools(workers.apply(), workers.queries(), workers.longTasks(), clock);
     ReplicaContext context =
         new ReplicaContext(
             self,

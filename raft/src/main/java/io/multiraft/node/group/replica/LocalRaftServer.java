@@ -120,7 +120,7 @@ public final class LocalRaftServer implements RaftServer {
               state.usage().read();
               return state.applier().read(query);
             },
-            context.pools().apply());
+            context.pools().queries());
     enqueueBarrier(barrier);
     return result;
   }

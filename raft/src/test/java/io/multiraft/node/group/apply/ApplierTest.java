@@ -57,7 +57,8 @@ class ApplierTest {
           new Saved(),
           new ListLog(() -> log.stream().map(ApplierTest::entry).toList(), () -> logFirstIndex),
           new StateHasher(4),
-          new WorkerPools(poolTasks::add, poolTasks::add, () -> nanos += nanosBetweenLooks),
+          new WorkerPools(
+              poolTasks::add, poolTasks::add, poolTasks::add, () -> nanos += nanosBetweenLooks),
           loopTasks::add,
           new Outcome());
 

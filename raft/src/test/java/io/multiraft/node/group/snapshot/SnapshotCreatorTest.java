@@ -72,7 +72,8 @@ class SnapshotCreatorTest {
     SimulatedFiles files = new SimulatedFiles();
     files.createDirectories(Path.of("/data"));
     SnapshotStore store = SnapshotStore.open(files, Path.of("/data"), 0);
-    WorkerPools pools = new WorkerPools(poolTasks::add, poolTasks::add, () -> nowNanos);
+    WorkerPools pools =
+        new WorkerPools(poolTasks::add, poolTasks::add, poolTasks::add, () -> nowNanos);
     saved = new DurableSnapshots(7, store, log, BEGINNING, Optional.empty());
     applier =
         new Applier(
