@@ -37,16 +37,17 @@ public final class FirstMembersStep {
   }
 
   /**
-   * Members as their nodes show them now.
+   * Members as their nodes show them.
    *
    * @param current those of the plan until the status lists members, then those of the
    *     configuration
    */
   List<GroupAssessment.Member> observe(
-      RaftGroup group, GroupPlan plan, List<Placement.Member> current) {
+      RaftGroup group,
+      GroupPlan plan,
+      List<Placement.Member> current,
+      List<ObservedReplica> observedReplicas) {
     ClusterKey key = GroupPlan.cluster(group);
-    List<ObservedReplica> observedReplicas =
-        ObservedReplica.of(observer.views(key), plan.groupId());
     List<GroupAssessment.Member> members = new ArrayList<>();
     for (Placement.Member planned : current) {
       String pod = Names.podName(key, planned.nodeId());

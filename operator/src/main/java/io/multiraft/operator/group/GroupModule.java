@@ -167,7 +167,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
         status,
         new PreconditionPhase(index, status),
         new PlanningPhase(planStep(), adoptStep, formerOwners, backups, status, events),
-        new MemberPhase(adoptStep, memberStep, membershipStep, quotaStep, counts),
+        new MemberPhase(
+            access.observer(), adoptStep, memberStep, membershipStep, quotaStep, counts),
         new ClientPhase(serviceStep, secretStep, namedClientStep),
         new AssessmentPhase(memberStep, membershipStep, formerGroups, status, events, onNodeWork),
         deletionPhase(status, adoptStep, onDeleted));

@@ -6,8 +6,11 @@ import io.multiraft.operator.group.membership.DesiredMembership;
 import io.multiraft.operator.group.membership.MembershipStep;
 import io.multiraft.operator.group.model.GroupMembers;
 import io.multiraft.operator.group.model.GroupPlan;
+import io.multiraft.operator.group.model.LostMembers;
+import io.multiraft.operator.group.model.ObservedReplica;
 import io.multiraft.operator.group.placement.Placement;
 import io.multiraft.operator.group.placement.ReplicaCounts;
+import io.multiraft.operator.observe.NodeObserver;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +18,7 @@ import java.util.Optional;
  * Makes a planned group's first members, and later brings its members to what the spec asks for.
  */
 final class MemberPhase {
+  private final NodeObserver observer;
   private final AdoptStep adoptStep;
   private final FirstMembersStep memberStep;
   private final MembershipStep membershipStep;
@@ -22,11 +26,13 @@ final class MemberPhase {
   private final ReplicaCounts counts;
 
   MemberPhase(
+      NodeObserver observer,
       AdoptStep adoptStep,
       FirstMembersStep memberStep,
       MembershipStep membershipStep,
       QuotaStep quotaStep,
       ReplicaCounts counts) {
+    this.observer = observer;
     this.adoptStep = adoptStep;
     this.memberStep = memberStep;
     this.membershipStep = membershipStep;
@@ -39,7 +45,11 @@ final class MemberPhase {
     GroupPlan plan = context.plan;
     boolean isClaiming = adoptStep.claim(group, plan);
     boolean isBootstrapped = GroupPlan.isBootstrapped(group);
-    GroupMembers shown = membershipStep.members(group, plan);
+    // Read once: a node that answers in between would make the plan's members look current.
+    List<ObservedReplica> replicas =
+        ObservedReplica.of(observer.views(context.clusterKey()), plan.groupId());
+    GroupMembers shown =
+        GroupMembers.of(replicas, group.getMetadata().getUid(), LostMembers.of(group).own());
     List<Placement.Member> voters = isBootstrapped ? shown.voters(plan) : plan.members();
     List<Placement.Member> learners = isBootstrapped ? shown.learners() : List.of();
     List<Placement.Member> everyone = isBootstrapped ? shown.all(plan) : voters;
@@ -53,8 +63,8 @@ final class MemberPhase {
             isClaiming,
             shown,
             everyone,
-            memberStep.observe(group, plan, voters),
-            memberStep.observe(group, plan, learners));
+            memberStep.observe(group, plan, voters, replicas),
+            memberStep.observe(group, plan, learners, replicas));
     if (isClaiming) {
       context.reconcileWithin(Optional.of(OwnerCalls.RETRY_INTERVAL)); // a failed call is repeated
     }

@@ -17,7 +17,6 @@ import io.multiraft.operator.group.membership.MembershipPlanner.Situation;
 import io.multiraft.operator.group.membership.MembershipPlanner.Step;
 import io.multiraft.operator.group.model.GroupMembers;
 import io.multiraft.operator.group.model.GroupPlan;
-import io.multiraft.operator.group.model.LostMembers;
 import io.multiraft.operator.group.model.ObservedReplica;
 import io.multiraft.operator.group.placement.Placement;
 import io.multiraft.operator.group.placement.ReplicaCounts;
@@ -82,15 +81,6 @@ public final class MembershipStep {
     this.topology = topology;
     this.balance = balance;
     this.nanoClock = nanoClock;
-  }
-
-  /** The group's members as its nodes show them now. */
-  public GroupMembers members(RaftGroup group, GroupPlan plan) {
-    List<NodeView> views = observer.views(GroupPlan.cluster(group));
-    return GroupMembers.of(
-        ObservedReplica.of(views, plan.groupId()),
-        group.getMetadata().getUid(),
-        LostMembers.of(group).own());
   }
 
   /** Pods of members whose nodes have been out of reach for so long that they are replaced. */
