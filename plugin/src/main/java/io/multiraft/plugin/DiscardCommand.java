@@ -131,8 +131,7 @@ final class DiscardCommand implements Runnable {
     List<JsonNode> leftovers =
         RetainedGroups.entriesOfOthers(read(kubectl, cluster).at(ENTRIES), shown);
     List<RetainedGroup> deleted = new ArrayList<>();
-    RetainedGroups remaining = groups;
-    List<RetainedGroup> batch = requestNextBatch(kubectl, cluster, remaining, deleted, leftovers);
+    List<RetainedGroup> batch = requestNextBatch(kubectl, cluster, groups, deleted, leftovers);
     while (!batch.isEmpty()) {
       awaitDeleted(nodes, batch);
       deleted.addAll(batch);
@@ -141,8 +140,7 @@ final class DiscardCommand implements Runnable {
             .getOut()
             .printf("Deleted %,d of %,d groups%n", deleted.size(), groups.all().size());
       }
-      remaining = remaining.without(batch);
-      batch = requestNextBatch(kubectl, cluster, remaining, deleted, leftovers);
+      batch = requestNextBatch(kubectl, cluster, groups, deleted, leftovers);
     }
   }
 
@@ -155,7 +153,7 @@ final class DiscardCommand implements Runnable {
   private static List<RetainedGroup> requestNextBatch(
       Kubectl kubectl,
       Cluster cluster,
-      RetainedGroups remaining,
+      RetainedGroups groups,
       List<RetainedGroup> deleted,
       List<JsonNode> leftovers) {
     for (int attempt = 0; attempt < MAX_PATCH_ATTEMPTS; attempt++) {
@@ -164,7 +162,7 @@ final class DiscardCommand implements Runnable {
           RetainedGroups.entriesOfOthers(resource.at(ENTRIES), deleted).stream()
               .filter(entry -> !leftovers.contains(entry))
               .toList();
-      List<RetainedGroup> batch = remaining.nextBatch(kept);
+      List<RetainedGroup> batch = groups.without(deleted).nextBatch(kept);
       String patch =
           RetainedGroups.patch(resource.at("/metadata/resourceVersion").asText(), kept, batch);
       if (kubectl.patchUnlessChanged("raftcluster", cluster.namespace(), cluster.name(), patch)) {

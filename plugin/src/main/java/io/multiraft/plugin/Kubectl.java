@@ -66,30 +66,18 @@ final class Kubectl {
   /**
    * Changes fields of a resource.
    *
-   * @param patch a JSON merge patch
+   * @param patch a JSON merge patch with {@code metadata.resourceVersion}
+   * @return false if the resource has another version, so that nothing was changed
    * @throws CommandFailure with kubectl's error message if it fails
    */
-  void patch(String kind, String namespace, String name, String patch) {
-    mustSucceed(runPatch(kind, namespace, name, patch));
-  }
-
-  /**
-   * Like {@link #patch}, for a patch with {@code metadata.resourceVersion}.
-   *
-   * @return false if the resource has another version, so that nothing was changed
-   */
   boolean patchUnlessChanged(String kind, String namespace, String name, String patch) {
-    Output output = runPatch(kind, namespace, name, patch);
+    Output output =
+        run(List.of("patch", kind, name, "--namespace=" + namespace, "--type=merge", "-p", patch));
     if (output.exitCode() != 0 && output.error().contains("Error from server (Conflict)")) {
       return false;
     }
     mustSucceed(output);
     return true;
-  }
-
-  private Output runPatch(String kind, String namespace, String name, String patch) {
-    return run(
-        List.of("patch", kind, name, "--namespace=" + namespace, "--type=merge", "-p", patch));
   }
 
   /**

@@ -125,10 +125,9 @@ final class NodeApi implements AutoCloseable {
   /**
    * Copies a backup of a group to a stream.
    *
-   * @return the size in bytes
    * @throws CommandFailure if the backup is incomplete
    */
-  long backup(int groupId, String uid, OutputStream out) {
+  void backup(int groupId, String uid, OutputStream out) {
     String path =
         "/v1/groups/%d/backup?uid=%s"
             .formatted(groupId, URLEncoder.encode(uid, StandardCharsets.UTF_8));
@@ -144,7 +143,6 @@ final class NodeApi implements AutoCloseable {
           throw new IOException(
               "connection closed after %,d of %,d bytes".formatted(written, announced));
         }
-        return written;
       }
     } catch (IOException e) {
       throw new CommandFailure(

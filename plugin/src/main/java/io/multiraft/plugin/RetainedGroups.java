@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The groups that the nodes of a cluster keep without a RaftGroup, ordered by id. */
@@ -114,8 +115,9 @@ record RetainedGroups(List<RetainedGroup> all) {
     return batch;
   }
 
-  RetainedGroups without(List<RetainedGroup> batch) {
-    return new RetainedGroups(all.stream().filter(one -> !batch.contains(one)).toList());
+  RetainedGroups without(Collection<RetainedGroup> others) {
+    Set<RetainedGroup> excluded = Set.copyOf(others);
+    return new RetainedGroups(all.stream().filter(one -> !excluded.contains(one)).toList());
   }
 
   /**
