@@ -15,6 +15,7 @@ import io.multiraft.node.runtime.GroupStateMachines;
 import io.multiraft.node.runtime.MemberDiscovery;
 import io.multiraft.node.runtime.MultiraftNode;
 import io.multiraft.node.runtime.NodeServices;
+import io.multiraft.node.runtime.PeerQuestions;
 import io.multiraft.node.runtime.PortServiceProvider;
 import io.multiraft.node.runtime.PortServiceProvider.Protocols;
 import java.io.IOException;
@@ -60,6 +61,9 @@ public final class RaftLauncher implements AutoCloseable {
 
   private final MembershipUpdates membershipUpdates =
       new MembershipUpdates((endpoint, groupId) -> peerClient().ask(endpoint, groupId));
+
+  private final PeerQuestions peerQuestions =
+      new PeerQuestions((endpoint, groupId) -> peerClient().ask(endpoint, groupId));
 
   /** Pending queries for the nodes of other members. */
   private final Map<Integer, CompletableFuture<?>> discoveries = new ConcurrentHashMap<>();
@@ -267,7 +271,7 @@ public final class RaftLauncher implements AutoCloseable {
                   .formatted(groupId, config.node().advertise())));
     }
     return new MemberDiscovery(
-            groupId, here.get(), known, node.peerClient(), options.startTimeoutMillis())
+            groupId, here.get(), known, peerQuestions, options.startTimeoutMillis())
         .members();
   }
 

@@ -23,6 +23,7 @@ import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -308,7 +309,7 @@ final class NodeConnection {
     }
     // remove them first, since onTimeout() may send new requests
     List<Call> unsent = waiting.stream().filter(call -> isDoneOrLate(call, nowNanos)).toList();
-    waiting.removeAll(unsent);
+    waiting.removeAll(new HashSet<>(unsent));
     Map<Long, Call> unanswered = new HashMap<>();
     for (LongObjectMap.PrimitiveEntry<Call> entry : sent.entries()) {
       if (isDoneOrLate(entry.value(), nowNanos)) {

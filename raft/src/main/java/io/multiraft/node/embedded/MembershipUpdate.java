@@ -14,6 +14,7 @@ import io.multiraft.node.raft.ServerConfig;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -205,8 +206,10 @@ final class MembershipUpdate {
     }
   }
 
+  /** Names the pool: with two processors, Java 17 would else start a thread for each retry. */
   private void later(Runnable action) {
-    CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS)
+    CompletableFuture.delayedExecutor(
+            RETRY_MILLIS, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool())
         .execute(
             () -> {
               if (!result.isDone()) {

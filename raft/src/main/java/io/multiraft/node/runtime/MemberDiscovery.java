@@ -2,7 +2,6 @@ package io.multiraft.node.runtime;
 
 import io.multiraft.node.RaftMember;
 import io.multiraft.node.client.GroupReport;
-import io.multiraft.node.client.RaftClient;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.raft.NodeRef;
@@ -16,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -25,13 +23,12 @@ import java.util.function.Consumer;
  * again that the others have started before.
  */
 public final class MemberDiscovery {
-  private static final int RETRY_MILLIS = 200;
 
   private final RaftMember selfMember;
   private final List<RaftMember> members;
   private final int groupId;
-  private final RaftClient client;
-  private final long deadlineNanos;
+  private final PeerQuestions questions;
+  private final long timeoutMillis;
   private final CompletableFuture<List<ServerConfig>> found = new CompletableFuture<>();
 
   /**
@@ -42,13 +39,13 @@ public final class MemberDiscovery {
       int groupId,
       RaftMember selfMember,
       List<RaftMember> members,
-      RaftClient client,
+      PeerQuestions questions,
       long timeoutMillis) {
     this.groupId = groupId;
     this.selfMember = selfMember;
     this.members = members;
-    this.client = client;
-    this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    this.questions = questions;
+    this.timeoutMillis = timeoutMillis;
   }
 
   /**
@@ -59,9 +56,10 @@ public final class MemberDiscovery {
     Map<RaftMember, CompletableFuture<GroupReport>> asked = new HashMap<>();
     for (RaftMember member : members) {
       if (!isSelf(member)) {
-        asked.put(member, ask(member));
+        asked.put(member, questions.ask(member.endpoint(), groupId, timeoutMillis));
       }
     }
+    found.whenComplete((all, failure) -> asked.values().forEach(report -> report.cancel(false)));
     CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
         .thenApply(
             all -> {
@@ -94,21 +92,6 @@ public final class MemberDiscovery {
 
   private boolean isSelf(RaftMember member) {
     return member.serverId() == selfMember.serverId();
-  }
-
-  private CompletableFuture<GroupReport> ask(RaftMember member) {
-    return client
-        .ask(member.endpoint(), groupId)
-        .exceptionallyCompose(
-            failure -> {
-              if (found.isDone() || System.nanoTime() - deadlineNanos >= 0) {
-                return CompletableFuture.failedFuture(cause(failure));
-              }
-              return CompletableFuture.supplyAsync(
-                      () -> ask(member),
-                      CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS))
-                  .thenCompose(again -> again);
-            });
   }
 
   private static Throwable cause(Throwable failure) {

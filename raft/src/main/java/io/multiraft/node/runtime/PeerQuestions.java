@@ -1,0 +1,115 @@
+package io.multiraft.node.runtime;
+
+import io.multiraft.node.client.GroupReport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks other nodes about groups until they answer. A node that is away gets one probe at a time,
+ * however many groups wait for it. Thread-safe.
+ */
+public final class PeerQuestions {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerQuestions.class);
+  private static final int RETRY_MILLIS = 200;
+
+  /** Any group will do, since a refusal is an answer, too. */
+  private static final int PROBED_GROUP = 0;
+
+  private record Question(int groupId, long deadlineNanos, CompletableFuture<GroupReport> answer) {}
+
+  private final BiFunction<String, Integer, CompletableFuture<GroupReport>> askOnce;
+  private final Executor later;
+  private final LongSupplier nanoTime;
+
+  /** By endpoint. Has an entry as long as a probe is planned or under way. Guards itself. */
+  private final Map<String, List<Question>> waiting = new HashMap<>();
+
+  /**
+   * @param askOnce asks the node at an endpoint for its report on a group
+   */
+  public PeerQuestions(BiFunction<String, Integer, CompletableFuture<GroupReport>> askOnce) {
+    this(
+        askOnce,
+        CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS),
+        System::nanoTime);
+  }
+
+  PeerQuestions(
+      BiFunction<String, Integer, CompletableFuture<GroupReport>> askOnce,
+      Executor later,
+      LongSupplier nanoTime) {
+    this.askOnce = askOnce;
+    this.later = later;
+    this.nanoTime = nanoTime;
+  }
+
+  /**
+   * Returns the node's report, or the failure of the first attempt that ends after the timeout.
+   * Cancelling the future ends the attempts.
+   */
+  CompletableFuture<GroupReport> ask(String endpoint, int groupId, long timeoutMillis) {
+    long deadlineNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    Question question = new Question(groupId, deadlineNanos, new CompletableFuture<>());
+    send(endpoint, question);
+    return question.answer();
+  }
+
+  private void send(String endpoint, Question question) {
+    askOnce
+        .apply(endpoint, question.groupId())
+        .whenComplete(
+            (report, failure) -> {
+              if (failure == null) {
+                question.answer().complete(report);
+              } else if (postpone(endpoint, question, failure)) {
+                LOG.info("New groups wait for the node at {} ({})", endpoint, failure.getMessage());
+              }
+            });
+  }
+
+  /** Returns whether it is the first question that waits for this node. */
+  private boolean postpone(String endpoint, Question question, Throwable failure) {
+    if (nanoTime.getAsLong() - question.deadlineNanos() >= 0) {
+      question.answer().completeExceptionally(failure);
+      return false;
+    }
+    synchronized (waiting) {
+      List<Question> questions = waiting.computeIfAbsent(endpoint, any -> new ArrayList<>());
+      questions.add(question);
+      if (questions.size() == 1) {
+        later.execute(() -> probe(endpoint));
+      }
+      return questions.size() == 1;
+    }
+  }
+
+  private void probe(String endpoint) {
+    askOnce
+        .apply(endpoint, PROBED_GROUP)
+        .whenComplete(
+            (report, failure) -> {
+              for (Question question : takeOpen(endpoint)) {
+                if (failure == null) {
+                  send(endpoint, question);
+                } else {
+                  postpone(endpoint, question, failure);
+                }
+              }
+            });
+  }
+
+  private List<Question> takeOpen(String endpoint) {
+    synchronized (waiting) {
+      return waiting.remove(endpoint).stream().filter(one -> !one.answer().isDone()).toList();
+    }
+  }
+}
