@@ -19,6 +19,7 @@ const (
 	attemptTimeout = 5 * time.Second
 	leaderTimeout  = time.Minute // less than bench/run waits for an answer
 	pollInterval   = 20 * time.Millisecond
+	groupsAtOnce   = 16 // whose leaders are awaited
 	anyKey         = "none"
 )
 
@@ -71,13 +72,16 @@ func dial(servers ...string) (*clientv3.Client, error) {
 
 // awaitLeaders returns once every server answers a linearizable read of every group.
 func (c *client) awaitLeaders() error {
-	for group, named := range c.groups {
-		err := inParallel(len(c.each), func(server int) error { return awaitRead(named, c.each[server]) })
-		if err != nil {
-			return fmt.Errorf("a server does not answer for group %d: %w", group, err)
+	return inParallel(groupsAtOnce, func(first int) error {
+		for group := first; group < len(c.groups); group += groupsAtOnce {
+			named := c.groups[group]
+			err := inParallel(len(c.each), func(server int) error { return awaitRead(named, c.each[server]) })
+			if err != nil {
+				return fmt.Errorf("a server does not answer for group %d: %w", group, err)
+			}
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 func awaitRead(named context.Context, server *clientv3.Client) error {

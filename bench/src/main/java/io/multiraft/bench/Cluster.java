@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 final class Cluster implements AutoCloseable {
   private static final int LIMIT_SECONDS = 90;
   private static final int POLL_MILLIS = 20;
-  private static final int REST_MILLIS = 500;
-  private static final int MAX_REST_LOOKS = 10;
+  private static final int REST_MILLIS = 250;
+  private static final int MAX_REST_LOOKS = 20;
 
   /** Of one core. */
   private static final int IDLE_PERCENT = 10;

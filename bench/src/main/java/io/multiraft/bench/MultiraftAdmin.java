@@ -13,8 +13,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 
 /** What the operator does in a cluster: makes the groups, through the admin API. */
 final class MultiraftAdmin {
@@ -38,8 +41,9 @@ final class MultiraftAdmin {
   /** Makes groups 1 to {@code count} on all nodes. */
   void createGroups(int count) throws IOException, InterruptedException {
     ArrayNode members = JSON.createArrayNode();
+    List<JsonNode> nodes = callAll("GET", "/v1/node", null);
     for (int i = 0; i < addresses.size(); i++) {
-      JsonNode node = call("GET", addresses.get(i), "/v1/node", null);
+      JsonNode node = nodes.get(i);
       members
           .addObject()
           .put("serverId", i + 1)
@@ -61,8 +65,8 @@ final class MultiraftAdmin {
             .put("deletionPolicy", "Delete")
             .set("members", members);
       }
-      for (String address : addresses) {
-        for (JsonNode result : call("PUT", address, "/v1/groups", body).get("results")) {
+      for (JsonNode answer : callAll("PUT", "/v1/groups", body)) {
+        for (JsonNode result : answer.get("results")) {
           if (result.get("status").asInt() != 201) {
             throw new IOException("a group was not created: " + result);
           }
@@ -71,18 +75,37 @@ final class MultiraftAdmin {
     }
   }
 
-  private JsonNode call(String method, String address, String path, JsonNode body)
+  /** Calls all nodes at once; returns their answers in the order of their addresses. */
+  private List<JsonNode> callAll(String method, String path, JsonNode body)
       throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://" + address + path))
-            .header("Authorization", "Bearer " + TOKEN)
-            .method(
-                method,
-                body == null
-                    ? HttpRequest.BodyPublishers.noBody()
-                    : HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)))
-            .build();
-    HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    HttpRequest.BodyPublisher content =
+        body == null
+            ? HttpRequest.BodyPublishers.noBody()
+            : HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body));
+    List<Future<HttpResponse<byte[]>>> calls = new ArrayList<>();
+    for (String address : addresses) {
+      HttpRequest request =
+          HttpRequest.newBuilder(URI.create("http://" + address + path))
+              .header("Authorization", "Bearer " + TOKEN)
+              .method(method, content)
+              .build();
+      calls.add(http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()));
+    }
+    List<JsonNode> answers = new ArrayList<>();
+    for (Future<HttpResponse<byte[]>> call : calls) {
+      answers.add(answer(path, call));
+    }
+    return answers;
+  }
+
+  private static JsonNode answer(String path, Future<HttpResponse<byte[]>> call)
+      throws IOException, InterruptedException {
+    HttpResponse<byte[]> response;
+    try {
+      response = call.get();
+    } catch (ExecutionException e) {
+      throw new IOException(path + ": " + e.getCause(), e);
+    }
     if (response.statusCode() / 100 != 2) {
       throw new IOException(
           path + ": " + response.statusCode() + new String(response.body(), UTF_8));

@@ -139,7 +139,9 @@ final class Runner {
     int turns = 0;
     for (; System.nanoTime() < end; turns++) {
       for (Sheet sheet : setup.sheets()) {
-        cluster.run(sheet, plan.millis());
+        if (turns == 0 || System.nanoTime() < end) {
+          cluster.run(sheet, plan.millis());
+        }
       }
       if (turns < WARM_UP_PAUSES) {
         Thread.sleep(PAUSE_MILLIS);

@@ -26,7 +26,7 @@ public interface Client extends AutoCloseable {
 
   /**
    * Returns once the group's leader takes requests; called before the first write and the last
-   * check.
+   * check, for several groups at once.
    */
   void awaitLeader(int group) throws Exception;
 

@@ -5,8 +5,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * The load process: takes commands on its standard input, one a line, and answers each with a line
@@ -31,6 +35,8 @@ public final class Load {
      */
     Client connect(List<String> servers, int groups) throws Exception;
   }
+
+  private static final int GROUPS_AWAITED_AT_ONCE = 16;
 
   private Load() {}
 
@@ -70,9 +76,7 @@ public final class Load {
       throws Exception {
     switch (command[0]) {
       case "ready" -> {
-        for (int group = 0; group < workload.groups(); group++) {
-          client.awaitLeader(group);
-        }
+        awaitLeaders(client, workload.groups());
         return "";
       }
       case "run" -> {
@@ -94,6 +98,27 @@ public final class Load {
         return Integer.toString(workload.keys());
       }
       default -> throw new IllegalArgumentException("unknown command " + command[0]);
+    }
+  }
+
+  private static void awaitLeaders(Client client, int groups) throws Exception {
+    ExecutorService threads = Executors.newFixedThreadPool(GROUPS_AWAITED_AT_ONCE);
+    try {
+      List<Future<?>> waits = new ArrayList<>();
+      for (int i = 0; i < groups; i++) {
+        int group = i;
+        waits.add(
+            threads.submit(
+                () -> {
+                  client.awaitLeader(group);
+                  return null;
+                }));
+      }
+      for (Future<?> wait : waits) {
+        wait.get();
+      }
+    } finally {
+      threads.shutdownNow();
     }
   }
 }
