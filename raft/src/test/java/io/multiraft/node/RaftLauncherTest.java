@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
+import io.multiraft.node.group.StateMachineFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -69,6 +70,24 @@ class RaftLauncherTest {
     assertThat(read(3, 1)).containsExactly("a", "b");
     assertThat(append(3, 2, "40")).isEqualTo("40");
     assertThat(append(1, 2, "2")).isEqualTo("42");
+  }
+
+  @Test
+  void newGroupWaitsForALateNodeUntilItsTimeout() throws Exception {
+    start(config -> config);
+    nodes.stop(3);
+    RaftLauncher first = nodes.get(1);
+    StateMachineFactory machines = id -> new CounterMachine();
+    GroupOptions impatient = GroupOptions.of(2).withStartTimeoutMillis(300);
+
+    CompletableFuture<RaftServer> waiting =
+        first.addGroup(1, machines, nodes.members(), GroupOptions.of(1));
+    assertThatThrownBy(() -> get(first.addGroup(2, machines, nodes.members(), impatient)))
+        .hasMessageContaining(nodes.endpoint(3));
+    assertThat(waiting).isNotDone();
+
+    nodes.start(3);
+    assertThat(get(waiting).status().members()).hasSize(3);
   }
 
   @Test
