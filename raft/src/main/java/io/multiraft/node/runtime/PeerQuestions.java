@@ -70,7 +70,7 @@ public final class PeerQuestions {
             (report, failure) -> {
               if (failure == null) {
                 question.answer().complete(report);
-              } else if (postpone(endpoint, question, failure)) {
+              } else if (!question.answer().isDone() && postpone(endpoint, question, failure)) {
                 LOG.info("New groups wait for the node at {} ({})", endpoint, failure.getMessage());
               }
             });
