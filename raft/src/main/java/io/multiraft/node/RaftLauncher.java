@@ -1,7 +1,6 @@
 package io.multiraft.node;
 
 import io.multiraft.node.client.GroupReport;
-import io.multiraft.node.client.RaftClient;
 import io.multiraft.node.embedded.MembershipUpdates;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.Refusal;
@@ -15,7 +14,7 @@ import io.multiraft.node.runtime.GroupStateMachines;
 import io.multiraft.node.runtime.MemberDiscovery;
 import io.multiraft.node.runtime.MultiraftNode;
 import io.multiraft.node.runtime.NodeServices;
-import io.multiraft.node.runtime.PeerQuestions;
+import io.multiraft.node.runtime.PeerQueries;
 import io.multiraft.node.runtime.PortServiceProvider;
 import io.multiraft.node.runtime.PortServiceProvider.Protocols;
 import java.io.IOException;
@@ -59,11 +58,9 @@ public final class RaftLauncher implements AutoCloseable {
   /** Pending calls of {@link #addGroup}. */
   private final Map<Integer, CompletableFuture<RaftServer>> additions = new ConcurrentHashMap<>();
 
-  private final MembershipUpdates membershipUpdates =
-      new MembershipUpdates((endpoint, groupId) -> peerClient().ask(endpoint, groupId));
+  private final MembershipUpdates membershipUpdates = new MembershipUpdates(this::askPeer);
 
-  private final PeerQuestions peerQuestions =
-      new PeerQuestions((endpoint, groupId) -> peerClient().ask(endpoint, groupId));
+  private final PeerQueries peerQueries = new PeerQueries(this::askPeer);
 
   /** Pending queries for the nodes of other members. */
   private final Map<Integer, CompletableFuture<?>> discoveries = new ConcurrentHashMap<>();
@@ -258,7 +255,7 @@ public final class RaftLauncher implements AutoCloseable {
     }
     if (options.joinServerId().isPresent()) {
       List<CompletableFuture<GroupReport>> reports =
-          known.stream().map(member -> node.peerClient().ask(member.endpoint(), groupId)).toList();
+          known.stream().map(member -> askPeer(member.endpoint(), groupId)).toList();
       return MemberDiscovery.members(groupId, reports);
     }
     Optional<RaftMember> here =
@@ -270,9 +267,8 @@ public final class RaftLauncher implements AutoCloseable {
               "group %d has no member on this node, %s"
                   .formatted(groupId, config.node().advertise())));
     }
-    return new MemberDiscovery(
-            groupId, here.get(), known, peerQuestions, options.startTimeoutMillis())
-        .members();
+    return new MemberDiscovery(groupId, here.get(), known)
+        .members(peerQueries, options.startTimeoutMillis());
   }
 
   private RaftMember withNodeIfHere(RaftMember member) {
@@ -289,9 +285,9 @@ public final class RaftLauncher implements AutoCloseable {
    *     other nodes fails
    */
   public CompletableFuture<Void> removeGroup(int groupId) {
-    CompletableFuture<?> question = discoveries.get(groupId);
-    if (question != null) {
-      question.completeExceptionally(
+    CompletableFuture<?> query = discoveries.get(groupId);
+    if (query != null) {
+      query.completeExceptionally(
           new RefusedException(
               Refusal.REMOVED_GROUP,
               "group " + groupId + " was removed while it was being created"));
@@ -348,8 +344,8 @@ public final class RaftLauncher implements AutoCloseable {
                 Refusal.UNKNOWN_GROUP, "group " + groupId + " is not running on this node"));
   }
 
-  private RaftClient peerClient() {
-    return node.peerClient();
+  private CompletableFuture<GroupReport> askPeer(String endpoint, int groupId) {
+    return node.peerClient().ask(endpoint, groupId);
   }
 
   GroupManager groups() {

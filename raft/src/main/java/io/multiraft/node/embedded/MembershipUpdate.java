@@ -7,6 +7,7 @@ import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.RaftMember;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.client.GroupReport;
+import io.multiraft.node.client.typed.Scheduler;
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.MembershipResult;
 import io.multiraft.node.raft.Role;
@@ -28,7 +29,10 @@ import org.slf4j.LoggerFactory;
  */
 final class MembershipUpdate {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipUpdate.class);
-  private static final int RETRY_MILLIS = 100;
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  /** Names the pool: with two processors, Java 17 would else start a thread for each retry. */
+  private static final Scheduler RETRIES = Scheduler.on(ForkJoinPool.commonPool());
 
   /** A new member may need a large snapshot first. */
   private static final long CATCH_UP_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -206,16 +210,14 @@ final class MembershipUpdate {
     }
   }
 
-  /** Names the pool: with two processors, Java 17 would else start a thread for each retry. */
   private void later(Runnable action) {
-    CompletableFuture.delayedExecutor(
-            RETRY_MILLIS, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool())
-        .execute(
-            () -> {
-              if (!result.isDone()) {
-                action.run();
-              }
-            });
+    RETRIES.schedule(
+        () -> {
+          if (!result.isDone()) {
+            action.run();
+          }
+        },
+        RETRY_NANOS);
   }
 
   private Void fail(Throwable failure) {

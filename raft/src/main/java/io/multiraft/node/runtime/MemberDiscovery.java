@@ -23,40 +23,31 @@ import java.util.function.Consumer;
  * again that the others have started before.
  */
 public final class MemberDiscovery {
-
   private final RaftMember selfMember;
   private final List<RaftMember> members;
   private final int groupId;
-  private final PeerQuestions questions;
-  private final long timeoutMillis;
-  private final CompletableFuture<List<ServerConfig>> found = new CompletableFuture<>();
 
   /**
    * @param selfMember the member on this node, with its node id
-   * @param timeoutMillis how long to wait for the other nodes
    */
-  public MemberDiscovery(
-      int groupId,
-      RaftMember selfMember,
-      List<RaftMember> members,
-      PeerQuestions questions,
-      long timeoutMillis) {
+  public MemberDiscovery(int groupId, RaftMember selfMember, List<RaftMember> members) {
     this.groupId = groupId;
     this.selfMember = selfMember;
     this.members = members;
-    this.questions = questions;
-    this.timeoutMillis = timeoutMillis;
   }
 
   /**
    * Returns the members with their node ids; fails with {@link RefusedException} if the group must
    * not start. Completing or cancelling the future stops the discovery.
+   *
+   * @param timeoutMillis how long to wait for the other nodes
    */
-  public CompletableFuture<List<ServerConfig>> members() {
+  public CompletableFuture<List<ServerConfig>> members(PeerQueries queries, long timeoutMillis) {
+    CompletableFuture<List<ServerConfig>> found = new CompletableFuture<>();
     Map<RaftMember, CompletableFuture<GroupReport>> asked = new HashMap<>();
     for (RaftMember member : members) {
       if (!isSelf(member)) {
-        asked.put(member, questions.ask(member.endpoint(), groupId, timeoutMillis));
+        asked.put(member, queries.ask(member.endpoint(), groupId, timeoutMillis));
       }
     }
     found.whenComplete((all, failure) -> asked.values().forEach(report -> report.cancel(false)));

@@ -17,33 +17,33 @@ import org.slf4j.LoggerFactory;
  * Asks other nodes about groups until they answer. A node that is away gets one probe at a time,
  * however many groups wait for it. Thread-safe.
  */
-public final class PeerQuestions {
-  private static final Logger LOG = LoggerFactory.getLogger(PeerQuestions.class);
+public final class PeerQueries {
+  private static final Logger LOG = LoggerFactory.getLogger(PeerQueries.class);
   private static final int RETRY_MILLIS = 200;
 
   /** Any group will do, since a refusal is an answer, too. */
   private static final int PROBED_GROUP = 0;
 
-  private record Question(int groupId, long deadlineNanos, CompletableFuture<GroupReport> answer) {}
+  private record Query(int groupId, long deadlineNanos, CompletableFuture<GroupReport> answer) {}
 
   private final BiFunction<String, Integer, CompletableFuture<GroupReport>> askOnce;
   private final Executor later;
   private final LongSupplier nanoTime;
 
   /** By endpoint. Has an entry as long as a probe is planned or under way. Guards itself. */
-  private final Map<String, List<Question>> waiting = new HashMap<>();
+  private final Map<String, List<Query>> waiting = new HashMap<>();
 
   /**
    * @param askOnce asks the node at an endpoint for its report on a group
    */
-  public PeerQuestions(BiFunction<String, Integer, CompletableFuture<GroupReport>> askOnce) {
+  public PeerQueries(BiFunction<String, Integer, CompletableFuture<GroupReport>> askOnce) {
     this(
         askOnce,
         CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS),
         System::nanoTime);
   }
 
-  PeerQuestions(
+  PeerQueries(
       BiFunction<String, Integer, CompletableFuture<GroupReport>> askOnce,
       Executor later,
       LongSupplier nanoTime) {
@@ -58,37 +58,37 @@ public final class PeerQuestions {
    */
   CompletableFuture<GroupReport> ask(String endpoint, int groupId, long timeoutMillis) {
     long deadlineNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    Question question = new Question(groupId, deadlineNanos, new CompletableFuture<>());
-    send(endpoint, question);
-    return question.answer();
+    Query query = new Query(groupId, deadlineNanos, new CompletableFuture<>());
+    send(endpoint, query);
+    return query.answer();
   }
 
-  private void send(String endpoint, Question question) {
+  private void send(String endpoint, Query query) {
     askOnce
-        .apply(endpoint, question.groupId())
+        .apply(endpoint, query.groupId())
         .whenComplete(
             (report, failure) -> {
               if (failure == null) {
-                question.answer().complete(report);
-              } else if (!question.answer().isDone() && postpone(endpoint, question, failure)) {
+                query.answer().complete(report);
+              } else if (!query.answer().isDone() && postpone(endpoint, query, failure)) {
                 LOG.info("New groups wait for the node at {} ({})", endpoint, failure.getMessage());
               }
             });
   }
 
-  /** Returns whether it is the first question that waits for this node. */
-  private boolean postpone(String endpoint, Question question, Throwable failure) {
-    if (nanoTime.getAsLong() - question.deadlineNanos() >= 0) {
-      question.answer().completeExceptionally(failure);
+  /** Returns whether it is the first query that waits for this node. */
+  private boolean postpone(String endpoint, Query query, Throwable failure) {
+    if (nanoTime.getAsLong() - query.deadlineNanos() >= 0) {
+      query.answer().completeExceptionally(failure);
       return false;
     }
     synchronized (waiting) {
-      List<Question> questions = waiting.computeIfAbsent(endpoint, any -> new ArrayList<>());
-      questions.add(question);
-      if (questions.size() == 1) {
+      List<Query> queries = waiting.computeIfAbsent(endpoint, any -> new ArrayList<>());
+      queries.add(query);
+      if (queries.size() == 1) {
         later.execute(() -> probe(endpoint));
       }
-      return questions.size() == 1;
+      return queries.size() == 1;
     }
   }
 
@@ -97,17 +97,17 @@ public final class PeerQuestions {
         .apply(endpoint, PROBED_GROUP)
         .whenComplete(
             (report, failure) -> {
-              for (Question question : takeOpen(endpoint)) {
+              for (Query query : takeOpen(endpoint)) {
                 if (failure == null) {
-                  send(endpoint, question);
+                  send(endpoint, query);
                 } else {
-                  postpone(endpoint, question, failure);
+                  postpone(endpoint, query, failure);
                 }
               }
             });
   }
 
-  private List<Question> takeOpen(String endpoint) {
+  private List<Query> takeOpen(String endpoint) {
     synchronized (waiting) {
       return waiting.remove(endpoint).stream().filter(one -> !one.answer().isDone()).toList();
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class PeerQuestionsTest {
+class PeerQueriesTest {
   private static final String A = "a:1";
   private static final String B = "b:1";
   private static final long TIMEOUT_MILLIS = 1_000;
@@ -28,8 +28,7 @@ class PeerQuestionsTest {
   private final List<String> asked = new ArrayList<>();
   private final List<Runnable> timers = new ArrayList<>();
   private long nowNanos;
-  private final PeerQuestions questions =
-      new PeerQuestions(this::askOnce, timers::add, () -> nowNanos);
+  private final PeerQueries queries = new PeerQueries(this::askOnce, timers::add, () -> nowNanos);
 
   /** The node's id in the report is the group that was asked for, plus one. */
   private CompletableFuture<GroupReport> askOnce(String endpoint, int groupId) {
@@ -50,7 +49,7 @@ class PeerQuestionsTest {
 
   private List<CompletableFuture<GroupReport>> askForGroups(String endpoint, int count) {
     return IntStream.range(0, count)
-        .mapToObj(group -> questions.ask(endpoint, group, TIMEOUT_MILLIS))
+        .mapToObj(group -> queries.ask(endpoint, group, TIMEOUT_MILLIS))
         .toList();
   }
 
@@ -81,9 +80,9 @@ class PeerQuestionsTest {
   }
 
   @Test
-  void failsEachQuestionAfterItsOwnTimeout() {
-    CompletableFuture<GroupReport> early = questions.ask(A, 1, TIMEOUT_MILLIS);
-    CompletableFuture<GroupReport> patient = questions.ask(A, 2, Long.MAX_VALUE);
+  void failsEachQueryAfterItsOwnTimeout() {
+    CompletableFuture<GroupReport> early = queries.ask(A, 1, TIMEOUT_MILLIS);
+    CompletableFuture<GroupReport> patient = queries.ask(A, 2, Long.MAX_VALUE);
 
     nowNanos += TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
     runTimers();
@@ -97,7 +96,7 @@ class PeerQuestionsTest {
     RaftMember self = RaftMember.of(1, A).on(new NodeRef(1, UUID.randomUUID()));
     List<RaftMember> members = List.of(self, RaftMember.of(2, B));
     CompletableFuture<?> found =
-        new MemberDiscovery(7, self, members, questions, TIMEOUT_MILLIS).members();
+        new MemberDiscovery(7, self, members).members(queries, TIMEOUT_MILLIS);
     runTimers();
     assertThat(timers).hasSize(1);
 
