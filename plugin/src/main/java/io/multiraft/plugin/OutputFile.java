@@ -39,5 +39,15 @@ final class OutputFile {
     } finally {
       Files.deleteIfExists(unfinished);
     }
+    syncDirectory(target.toAbsolutePath().getParent());
+  }
+
+  /** Without this, a power cut could undo the rename. */
+  private static void syncDirectory(Path directory) {
+    try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
+      entries.force(true);
+    } catch (IOException unsupported) {
+      // Windows and some network file systems cannot sync a directory.
+    }
   }
 }
