@@ -168,7 +168,7 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
         new PreconditionPhase(index, status),
         new PlanningPhase(planStep(), adoptStep, formerOwners, backups, status, events),
         new MemberPhase(
-            access.observer(), adoptStep, memberStep, membershipStep, quotaStep, counts),
+            access.observer()::views, adoptStep, memberStep, membershipStep, quotaStep, counts),
         new ClientPhase(serviceStep, secretStep, namedClientStep),
         new AssessmentPhase(memberStep, membershipStep, formerGroups, status, events, onNodeWork),
         deletionPhase(status, adoptStep, onDeleted));

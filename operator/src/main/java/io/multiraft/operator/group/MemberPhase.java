@@ -10,15 +10,17 @@ import io.multiraft.operator.group.model.LostMembers;
 import io.multiraft.operator.group.model.ObservedReplica;
 import io.multiraft.operator.group.placement.Placement;
 import io.multiraft.operator.group.placement.ReplicaCounts;
-import io.multiraft.operator.observe.NodeObserver;
+import io.multiraft.operator.observe.ClusterKey;
+import io.multiraft.operator.observe.NodeView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Makes a planned group's first members, and later brings its members to what the spec asks for.
  */
 final class MemberPhase {
-  private final NodeObserver observer;
+  private final Function<ClusterKey, List<NodeView>> views;
   private final AdoptStep adoptStep;
   private final FirstMembersStep memberStep;
   private final MembershipStep membershipStep;
@@ -26,13 +28,13 @@ final class MemberPhase {
   private final ReplicaCounts counts;
 
   MemberPhase(
-      NodeObserver observer,
+      Function<ClusterKey, List<NodeView>> views,
       AdoptStep adoptStep,
       FirstMembersStep memberStep,
       MembershipStep membershipStep,
       QuotaStep quotaStep,
       ReplicaCounts counts) {
-    this.observer = observer;
+    this.views = views;
     this.adoptStep = adoptStep;
     this.memberStep = memberStep;
     this.membershipStep = membershipStep;
@@ -47,7 +49,7 @@ final class MemberPhase {
     boolean isBootstrapped = GroupPlan.isBootstrapped(group);
     // Read once: a node that answers in between would make the plan's members look current.
     List<ObservedReplica> replicas =
-        ObservedReplica.of(observer.views(context.clusterKey()), plan.groupId());
+        ObservedReplica.of(views.apply(context.clusterKey()), plan.groupId());
     GroupMembers shown =
         GroupMembers.of(replicas, group.getMetadata().getUid(), LostMembers.of(group).own());
     List<Placement.Member> voters = isBootstrapped ? shown.voters(plan) : plan.members();
