@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -33,6 +34,18 @@ class OutputFileTest {
         .satisfiesExactly(
             first -> assertThat(first).startsWith(target + ".").endsWith(".part"),
             second -> assertThat(second).isEqualTo(directory.toString()));
+  }
+
+  /** The default names of backups and bundles are like this. */
+  @Test
+  void takesANameWithoutADirectory() throws IOException {
+    Path target = Path.of(UUID.randomUUID() + ".backup");
+    try {
+      OutputFile.replace(target, file -> Files.writeString(file, "data"));
+      assertThat(target).hasContent("data");
+    } finally {
+      Files.deleteIfExists(target);
+    }
   }
 
   private List<String> syncedPaths(Path events) throws IOException {
