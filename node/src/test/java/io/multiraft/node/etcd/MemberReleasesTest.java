@@ -3,6 +3,7 @@ package io.multiraft.node.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.raft.ServerConfig;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,5 +24,21 @@ class MemberReleasesTest {
       assertThat(new MemberReleases(EtcdPort.NO_OTHER_NODES).requireAuth(here.endpoint()))
           .succeedsWithin(Duration.ofSeconds(60));
     }
+  }
+
+  @Test
+  void memberWithUnknownNameIsUnavailable() {
+    String tooLongForDns = "x".repeat(64) + ".svc:2379"; // fails without a DNS query
+    InMemoryGroup here = new InMemoryGroup(7, "team-a");
+    here.members =
+        List.of(ServerConfig.voter(1, "127.0.0.1:1", ""), ServerConfig.voter(2, tooLongForDns, ""));
+
+    assertThat(new MemberReleases(EtcdPort.NO_OTHER_NODES).requireAuth(here.endpoint()))
+        .failsWithin(Duration.ofSeconds(60))
+        .withThrowableThat()
+        .havingCause()
+        .withMessageStartingWith("UNAVAILABLE")
+        .withMessageContaining(tooLongForDns)
+        .withCauseInstanceOf(UnknownHostException.class);
   }
 }

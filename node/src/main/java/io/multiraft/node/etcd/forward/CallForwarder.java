@@ -23,7 +23,9 @@ import io.multiraft.node.port.HostPort;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.port.tls.PeerTls;
 import io.netty.channel.EventLoopGroup;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +68,9 @@ public final class CallForwarder implements AutoCloseable {
   private final NodeAddresses nodes;
   private final NodeChannels channels;
   private final GroupLocator locator;
+
+  /** Not the locator's: a member whose name is slow to resolve must not delay forwarded calls. */
+  private final NameLookups memberLookups = new NameLookups();
 
   public CallForwarder(NodeAddresses nodes, EventLoopGroup loops) {
     this.nodes = nodes;
@@ -144,7 +149,8 @@ public final class CallForwarder implements AutoCloseable {
    */
   public <R> CompletableFuture<R> ask(
       String endpoint, int groupId, MethodDescriptor<Empty, R> method, CallOptions options) {
-    return CompletableFuture.supplyAsync(() -> resolve(endpoint))
+    return memberLookups
+        .submit(() -> resolve(endpoint))
         .thenCompose(
             address -> {
               ManagedChannel channel = channels.open(address);
@@ -161,9 +167,9 @@ public final class CallForwarder implements AutoCloseable {
             });
   }
 
-  private static InetSocketAddress resolve(String endpoint) {
+  private static InetSocketAddress resolve(String endpoint) throws UnknownHostException {
     HostPort parsed = HostPort.parseWithHost(endpoint);
-    return new InetSocketAddress(parsed.host(), parsed.port());
+    return new InetSocketAddress(InetAddress.getByName(parsed.host()), parsed.port());
   }
 
   private record OneAnswer<R>(CompletableFuture<R> answer) implements StreamObserver<R> {
@@ -190,6 +196,7 @@ public final class CallForwarder implements AutoCloseable {
 
   @Override
   public void close() {
+    memberLookups.close();
     locator.close();
   }
 }

@@ -11,9 +11,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.etcd.transport.NodeChannels;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,10 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +40,6 @@ final class GroupLocator implements AutoCloseable {
   private static final long NOT_FOUND_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long ADDRESS_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final int LOOKUP_SECONDS = 5;
   private static final int ANSWER_SECONDS = 2;
 
   private static final Status TOO_MANY_SEARCHES =
@@ -65,14 +59,7 @@ final class GroupLocator implements AutoCloseable {
 
   private final NodeAddresses nodes;
   private final NodeChannels channels;
-  private final ThreadPoolExecutor lookups =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          new DefaultThreadFactory("node-addresses", true));
+  private final NameLookups lookups = new NameLookups();
 
   private final Map<InetSocketAddress, ManagedChannel> openChannels = new HashMap<>();
 
@@ -97,7 +84,6 @@ final class GroupLocator implements AutoCloseable {
   GroupLocator(NodeAddresses nodes, NodeChannels channels) {
     this.nodes = nodes;
     this.channels = channels;
-    lookups.allowCoreThreadTimeOut(true);
   }
 
   /**
@@ -147,18 +133,13 @@ final class GroupLocator implements AutoCloseable {
         || (addresses.isDone() && now - addressesLookedUpNanos > ADDRESS_CACHE_NANOS)) {
       addressesLookedUpNanos = now;
       addresses =
-          CompletableFuture.supplyAsync(
+          lookups
+              .submit(
                   () -> {
-                    try {
-                      List<InetSocketAddress> found = nodes.resolve();
-                      closeChannelsExcept(found);
-                      return found;
-                    } catch (UnknownHostException e) {
-                      throw new CompletionException(e);
-                    }
-                  },
-                  lookups)
-              .orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS)
+                    List<InetSocketAddress> found = nodes.resolve();
+                    closeChannelsExcept(found);
+                    return found;
+                  })
               .whenComplete(
                   (found, failure) -> {
                     // logged here and not for each search, since clients can start many
@@ -206,7 +187,7 @@ final class GroupLocator implements AutoCloseable {
     List<ManagedChannel> open;
     synchronized (this) {
       closed = true;
-      lookups.shutdownNow();
+      lookups.close();
       open = List.copyOf(openChannels.values());
       openChannels.clear();
     }
