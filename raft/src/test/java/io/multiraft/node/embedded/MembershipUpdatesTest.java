@@ -29,9 +29,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +118,20 @@ class MembershipUpdatesTest {
     assertThat(leader.servers.keySet()).containsExactly(1, 2);
   }
 
+  /** Java 17's default on two processors is a new thread for each retry of each group. */
+  @Test
+  void retriesOnPooledThreads() throws Exception {
+    leader.caughtUp = false;
+    CompletableFuture<Void> update = updates.start(leader, members(1, 2, 3, 4));
+    leader.statusReaders.clear();
+
+    assertThat(leader.statusReaders.poll(60, TimeUnit.SECONDS))
+        .isInstanceOf(ForkJoinWorkerThread.class);
+
+    leader.caughtUp = true;
+    await(update);
+  }
+
   /** A status shows a change only once it is committed. */
   @Test
   void waitsForUncommittedChangeOfEarlierCall() throws Exception {
@@ -157,6 +174,7 @@ class MembershipUpdatesTest {
   private static final class Leader implements RaftServer {
     private final Map<Integer, ServerConfig> servers =
         new TreeMap<>(Map.of(1, server(1), 2, server(2), 3, server(3)));
+    private final BlockingQueue<Thread> statusReaders = new LinkedBlockingQueue<>();
     private Role role = Role.LEADER;
     private int leader = 1;
     private volatile boolean caughtUp = true;
@@ -202,6 +220,7 @@ class MembershipUpdatesTest {
 
     @Override
     public synchronized GroupStatus status() {
+      statusReaders.add(Thread.currentThread());
       return new GroupStatus(
           groupId(),
           "uid",
