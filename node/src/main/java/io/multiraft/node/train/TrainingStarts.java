@@ -5,7 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.multiraft.node.dev.DevCommand.NodeStarter;
 import io.multiraft.node.dev.DevCommand.RunningNode;
 import io.multiraft.node.raft.NodeRef;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,11 +26,14 @@ final class TrainingStarts {
   private static final int STARTS = 3;
   private static final int READY_SECONDS = 60;
   private static final int POLL_MILLIS = 20;
+  private static final int MAX_WATCH_LINES = 10;
 
-  private static final String GROUP =
+  private static final String GROUPS =
       """
-      {"uid": "training", "name": "training", "namespace": "default", "mode": "bootstrap",
-       "members": [{"serverId": 1, "nodeId": 1, "incarnation": "%s", "address": "127.0.0.1:%d"}]}
+      {"groups": [
+        {"groupId": 1, "uid": "training", "name": "training", "namespace": "default",
+         "mode": "bootstrap", "deletionPolicy": "Delete",
+         "members": [{"serverId": 1, "nodeId": 1, "incarnation": "%s", "address": "127.0.0.1:%d"}]}]}
       """;
 
   private static final Map<String, String> ETCD_CALLS =
@@ -67,7 +73,9 @@ final class TrainingStarts {
   }
 
   private void use(NodeRef self) throws IOException, InterruptedException {
-    require("PUT", "/v1/groups/1", GROUP.formatted(self.incarnation(), port));
+    require("PUT", "/v1/groups", GROUPS.formatted(self.incarnation(), port));
+    require("GET", "/v1/groups/1", ""); // the call before succeeds even if it creates no group
+    watchGroups();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
     while (call("GET", "/readyz", "") != HttpURLConnection.HTTP_OK) {
       if (System.nanoTime() > end) {
@@ -90,12 +98,33 @@ final class TrainingStarts {
     }
   }
 
-  private int call(String method, String path, String body) throws IOException {
+  /** Reads the stream of changes until it has listed all groups. */
+  private void watchGroups() throws IOException {
+    HttpURLConnection watch = open("GET", "/v1/groups?watch=true");
+    try (BufferedReader lines =
+        new BufferedReader(new InputStreamReader(watch.getInputStream(), UTF_8))) {
+      if (lines.lines().limit(MAX_WATCH_LINES).noneMatch(line -> line.contains("\"synced\""))) {
+        throw new IOException("a watch has not listed the groups");
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    } finally {
+      watch.disconnect();
+    }
+  }
+
+  private HttpURLConnection open(String method, String path) throws IOException {
     HttpURLConnection call =
         (HttpURLConnection) URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
+    call.setRequestMethod(method);
+    call.setRequestProperty("Authorization", "Bearer " + TOKEN);
+    call.setReadTimeout((int) TimeUnit.SECONDS.toMillis(READY_SECONDS));
+    return call;
+  }
+
+  private int call(String method, String path, String body) throws IOException {
+    HttpURLConnection call = open(method, path);
     try {
-      call.setRequestMethod(method);
-      call.setRequestProperty("Authorization", "Bearer " + TOKEN);
       if (!body.isEmpty()) {
         call.setDoOutput(true);
         call.getOutputStream().write(body.getBytes(UTF_8));
