@@ -40,7 +40,6 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     versionProvider = Main.VersionProvider.class,
     sortOptions = false,
-    addMethodSubcommands = false, // there are none, and the search delays every start
     description = "Hosts many Raft groups behind one port, each an etcd v3 endpoint.",
     footer = {
       "",
