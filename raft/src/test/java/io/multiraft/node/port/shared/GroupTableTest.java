@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,6 +28,17 @@ class GroupTableTest {
         table.put(groupId, step);
         map.put(groupId, step);
       }
+    }
+  }
+
+  /** Ids are never used again, so the slots of removed groups would fill the table. */
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void hasRoomAfterManyGroupsCameAndWent() {
+    for (int groupId = 0; groupId < 10_000; groupId++) {
+      table.put(groupId, groupId);
+      assertThat(table.get(groupId)).isEqualTo(groupId);
+      assertThat(table.remove(groupId)).isTrue();
     }
   }
 
