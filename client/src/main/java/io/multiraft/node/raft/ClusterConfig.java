@@ -26,7 +26,7 @@ public record ClusterConfig(
     List<ServerConfig> servers) {
   public ClusterConfig {
     Objects.requireNonNull(userContext, "userContext");
-    servers = List.copyOf(servers);
+    servers = ServerLists.intern(servers);
   }
 
   /** A group's first configuration. */
