@@ -12,7 +12,12 @@ import java.util.function.LongSupplier;
 final class GroupLogState {
   private final GroupCreated creation;
   private String ownerUid;
-  private HardState hardState = HardState.INITIAL;
+
+  // The hard state. Keeping the object of each write would be work for the garbage collector.
+  private long term;
+  private int votedFor = HardState.NO_VOTE;
+  private long commitIndex;
+
   private long firstIndex = 1;
   private long previousTerm;
   private long lastIndex;
@@ -48,7 +53,7 @@ final class GroupLogState {
   GroupLogState(GroupState state, long stateOffset) {
     this(state.creation(), stateOffset);
     ownerUid = state.ownerUid();
-    hardState = state.hardState();
+    setHardState(state.hardState());
     firstIndex = state.firstIndex();
     previousTerm = state.previousTerm();
     lastIndex = state.lastIndex();
@@ -72,7 +77,7 @@ final class GroupLogState {
     return new GroupState(
         creation,
         ownerUid,
-        hardState,
+        new HardState(term, votedFor, commitIndex),
         firstIndex,
         previousTerm,
         lastIndex,
@@ -120,7 +125,9 @@ final class GroupLogState {
   }
 
   void setHardState(HardState next) {
-    hardState = next;
+    term = next.term();
+    votedFor = next.votedFor();
+    commitIndex = next.commitIndex();
   }
 
   void compacted(Compaction compaction) {

@@ -9,6 +9,10 @@ import java.util.List;
 /** Entries as they were appended, and the hard state that nearly every append is followed by. */
 final class StagedEntries implements StagedWrite {
   private final GroupLog log;
+
+  /** A copy: the log is not in the processor's caches when the batch is encoded and written. */
+  private final int groupId;
+
   private final long firstIndex;
   private final long firstAppendId;
   private final List<LogEntry> entries;
@@ -28,6 +32,7 @@ final class StagedEntries implements StagedWrite {
       List<LogEntry> entries,
       boolean rewritesTail) {
     this.log = log;
+    this.groupId = log.groupId();
     this.firstIndex = firstIndex;
     this.firstAppendId = firstAppendId;
     this.entries = entries;
@@ -92,22 +97,22 @@ final class StagedEntries implements StagedWrite {
   @Override
   public void encode(EncodedBatch.Builder body) {
     for (int i = 0; i < entries.size(); i++) {
-      body.putEntry(log.groupId(), firstIndex + i, entries.get(i));
+      body.putEntry(groupId, firstIndex + i, entries.get(i));
     }
     if (hardState != null) {
-      GroupHardState.encode(body, log.groupId(), hardState);
+      GroupHardState.encode(body, groupId, hardState);
     }
   }
 
   @Override
   public void applyTo(LogState state, long blockOffset, long logOffset) {
-    state.applyEntries(log.groupId(), firstIndex + entries.size() - 1, entryBytes());
-    GroupLogState group = rewritesTail ? state.groups().get(log.groupId()) : null;
+    state.applyEntries(groupId, firstIndex + entries.size() - 1, entryBytes());
+    GroupLogState group = rewritesTail ? state.groups().get(groupId) : null;
     if (group != null) {
       group.entriesRewritten(log::oldestReadOffset, logOffset);
     }
     if (hardState != null) {
-      state.applyHardState(log.groupId(), hardState);
+      state.applyHardState(groupId, hardState);
     }
   }
 }
