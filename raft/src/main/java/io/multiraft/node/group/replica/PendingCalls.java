@@ -21,9 +21,13 @@ final class PendingCalls {
   private final ReplicaExecutor executor;
   private final RaftCore core;
   @Prefetched private final Proposer commands;
-  @Prefetched private final ReadIndexQueue reads = new ReadIndexQueue();
-  @Prefetched private final PendingLeadershipTransfers transfers = new PendingLeadershipTransfers();
-  @Prefetched private final PendingMembershipChanges membershipCalls;
+  private final ReadIndexQueue reads = new ReadIndexQueue();
+  private final PendingLeadershipTransfers transfers = new PendingLeadershipTransfers();
+  private final PendingMembershipChanges membershipCalls;
+
+  // Each write asks. Without these it would have to load the empty queues from memory.
+  private boolean mayHaveReads;
+  private boolean hasCalls;
 
   PendingCalls(ReplicaExecutor executor, RaftCore core, RaftLog log, Proposer commands) {
     this.executor = executor;
@@ -35,12 +39,14 @@ final class PendingCalls {
   /** Completes when a read sees everything that was committed before the call. */
   void read(CompletableFuture<Void> done, long deadlineNanos) {
     reads.enqueue(done, deadlineNanos);
+    mayHaveReads = true;
     executor.gathered();
   }
 
   void transferLeadership(
       OptionalInt targetServerId, CompletableFuture<Integer> done, long now, long timeoutNanos) {
     transfers.begin(core, targetServerId.orElse(0), done, now, timeoutNanos);
+    updateHasCalls();
   }
 
   void changeMembership(
@@ -50,12 +56,13 @@ final class PendingCalls {
       long now,
       long deadlineNanos) {
     membershipCalls.begin(expectedConfigIndex, change, done, now, deadlineNanos);
+    updateHasCalls();
   }
 
   /** Proposes the commands gathered in this turn, and requests one read index for all its reads. */
   void propose(long now) {
     commands.propose(now);
-    OptionalLong readId = reads.nextReadId();
+    OptionalLong readId = mayHaveReads ? reads.nextReadId() : OptionalLong.empty();
     if (readId.isPresent()) {
       core.readIndex(readId.getAsLong(), now);
     }
@@ -76,7 +83,9 @@ final class PendingCalls {
   /** The state machine has applied everything up to this index, with these results. */
   void applied(long index, List<CommittedEntry> answered, List<byte[]> results) {
     commands.applied(index, answered, results);
-    reads.applied(index);
+    if (mayHaveReads) {
+      reads.applied(index);
+    }
   }
 
   /** The state machine was restored from a snapshot at this index. */
@@ -91,7 +100,7 @@ final class PendingCalls {
       return;
     }
     boolean commandsWaited = commands.retryWaiting();
-    if (reads.retry() || commandsWaited) {
+    if ((mayHaveReads && reads.retry()) || commandsWaited) {
       executor.gathered();
       executor.markDirty();
     }
@@ -105,11 +114,16 @@ final class PendingCalls {
   void check(long now, boolean settled) {
     membershipCalls.check(now, settled);
     transfers.check(core, now);
+    updateHasCalls();
   }
 
   /** Whether a leadership transfer or membership change is pending. */
   boolean hasCalls() {
-    return !transfers.isEmpty() || !membershipCalls.isEmpty();
+    return hasCalls;
+  }
+
+  private void updateHasCalls() {
+    hasCalls = !transfers.isEmpty() || !membershipCalls.isEmpty();
   }
 
   /**
@@ -118,9 +132,9 @@ final class PendingCalls {
   boolean expire(long now) {
     // Expire first: a known leader may stay unreachable, and retried calls would never time out.
     boolean commandsWait = commands.expire(now);
-    boolean readsWait = reads.expire(now);
+    mayHaveReads = mayHaveReads && reads.expire(now);
     retryIfLeaderKnown();
-    return commandsWait || readsWait || hasCalls();
+    return commandsWait || mayHaveReads || hasCalls();
   }
 
   /** Fails pending commands and reads; later ones are accepted. */
@@ -133,5 +147,6 @@ final class PendingCalls {
     stopClients(why);
     transfers.stop(why);
     membershipCalls.stop(why);
+    updateHasCalls();
   }
 }

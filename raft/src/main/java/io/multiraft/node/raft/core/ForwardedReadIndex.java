@@ -22,6 +22,8 @@ final class ForwardedReadIndex {
   private final RaftState state;
   private final Map<Long, Asked> asked = new LinkedHashMap<>();
   private List<Long> gathered = new ArrayList<>();
+
+  /** Number of reads in any state. While there are none, the collections need not be loaded. */
   private int waiting;
 
   /** Correlation of the latest request. */
@@ -47,7 +49,7 @@ final class ForwardedReadIndex {
   /** Requests a read index for all new reads, if there is a leader. */
   void flush() {
     checkQuorumQuery();
-    if (gathered.isEmpty()) {
+    if (waiting == 0 || gathered.isEmpty()) {
       return;
     }
     int leader = state.leaderServerId();
@@ -134,7 +136,7 @@ final class ForwardedReadIndex {
   }
 
   boolean isEmpty() {
-    return asked.isEmpty() && quorumQuery == null;
+    return waiting == 0 || (asked.isEmpty() && quorumQuery == null);
   }
 
   /** Returns when the first request times out or the next one is due; one must be unanswered. */
