@@ -38,6 +38,13 @@ final class EntryCache {
     return index >= firstIndex && index <= lastIndex ? slots[slot(index)] : null;
   }
 
+  /** Reads the entry that is applied or evicted next. Without the lock: any result will do. */
+  int prefetchOldest() {
+    LogEntry[] all = slots;
+    LogEntry oldest = all.length == 0 ? null : all[(int) firstIndex & (all.length - 1)];
+    return oldest == null ? 0 : oldest.payload().length;
+  }
+
   /** Removes the entries from {@code index} on. */
   synchronized void truncate(long index) {
     while (lastIndex >= index && lastIndex >= firstIndex) {

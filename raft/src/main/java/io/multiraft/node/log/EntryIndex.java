@@ -10,7 +10,9 @@ import io.multiraft.node.raft.core.Prefetched;
 final class EntryIndex {
   @Prefetched private final TermRuns terms = new TermRuns();
   private final IndexList configIndices = new IndexList();
-  @Prefetched private final EntryPositions positions = new EntryPositions();
+
+  @Prefetched(afterSync = true)
+  private final EntryPositions positions = new EntryPositions();
 
   private long firstIndex = 1;
   private long previousTerm;
@@ -46,6 +48,11 @@ final class EntryIndex {
   /** The position that was last set for this entry. */
   long position(long index) {
     return positions.get(index);
+  }
+
+  /** See {@link MemberLog#prefetchTail}. */
+  long prefetchTail() {
+    return positions.prefetch(lastIndex);
   }
 
   void setPosition(long index, long position) {

@@ -1,6 +1,5 @@
 package io.multiraft.node.log;
 
-import io.multiraft.node.raft.core.Prefetched;
 import java.util.Arrays;
 
 /**
@@ -17,7 +16,7 @@ final class EntryPositions {
   private int count;
 
   /** The last of the pages, which nearly every call is about. */
-  @Prefetched private long[] last;
+  private long[] last;
 
   /** The number that was set for this index. */
   long get(long index) {
@@ -45,6 +44,11 @@ final class EntryPositions {
       firstPage += dropped;
       count -= dropped;
     }
+  }
+
+  /** Reads the places of this index and the next, if they are in the last page. */
+  long prefetch(long index) {
+    return last == null ? 0 : last[slot(index)] + last[slot(index + 1)];
   }
 
   void clear() {

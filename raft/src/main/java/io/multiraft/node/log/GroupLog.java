@@ -24,10 +24,13 @@ import java.util.Optional;
 public final class GroupLog implements MemberLog {
   private final int groupId;
   private final Segments segments;
-  @Prefetched private final EntryCache cache;
+
+  @Prefetched(afterSync = true)
+  private final EntryCache cache;
 
   /** The position of an entry is its log offset, or until it is durable {@code ~appendId}. */
-  @Prefetched private final EntryIndex entryIndex = new EntryIndex();
+  @Prefetched(afterSync = true)
+  private final EntryIndex entryIndex = new EntryIndex();
 
   @Prefetched private final List<StagedWrite> staged = new ArrayList<>(0);
   private SnapshotMeta snapshot;
@@ -249,6 +252,11 @@ public final class GroupLog implements MemberLog {
   @Override
   public void evictUpTo(long index) {
     cache.evictUpTo(index);
+  }
+
+  @Override
+  public long prefetchTail() {
+    return hardState.commitIndex() + entryIndex.prefetchTail() + cache.prefetchOldest();
   }
 
   /** Frees the cache of a removed group. No entry is read after this. */

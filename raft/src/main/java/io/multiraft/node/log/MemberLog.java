@@ -32,4 +32,12 @@ public interface MemberLog extends RaftLog {
 
   /** The entries up to this index will hardly be read again, so they need not stay in memory. */
   default void evictUpTo(long index) {}
+
+  /**
+   * Loads the end of the log into the processor's caches; its objects change with every write. The
+   * caller must keep the result, which means nothing. May follow {@link #close}.
+   */
+  default long prefetchTail() {
+    return 0;
+  }
 }

@@ -1,14 +1,13 @@
 package io.multiraft.node.log;
 
-import io.multiraft.node.raft.core.Prefetched;
 import java.util.Arrays;
 
 /** The terms of a log's entries as runs of equal terms, which are few even in a long log. */
 final class TermRuns {
   private static final long[] NONE = {};
 
-  @Prefetched private long[] firstIndices = NONE;
-  @Prefetched private long[] terms = NONE;
+  private long[] firstIndices = NONE;
+  private long[] terms = NONE;
   private int count;
 
   /** A copy of the last run, which nearly every call is about; no index if there is none. */

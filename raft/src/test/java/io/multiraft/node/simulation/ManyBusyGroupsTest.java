@@ -6,6 +6,7 @@ import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.replica.ReplicaInspector;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -20,7 +21,7 @@ class ManyBusyGroupsTest {
   ManyBusyGroupsTest() throws IOException {}
 
   @Test
-  void busyGroupsArePrefetchedUntilTheyAreQuiescent() {
+  void busyGroupsArePrefetchedUntilTheirRoleChanges() {
     nodes.leadGroupsOnFirstNode(GROUPS);
     writeToFirst(GROUPS);
     RaftServer leader = nodes.member(1);
@@ -31,7 +32,28 @@ class ManyBusyGroupsTest {
         .hasSize(2);
 
     nodes.idle(100);
+    assertThat(ReplicaInspector.core(leader).isQuiescent()).isTrue();
+    assertThat(ReplicaInspector.workingSet(leader)).as("for the next burst").isEqualTo(prefetched);
+
+    leader.transferLeadership(OptionalInt.of(2));
+    nodes.idle(20);
     assertThat(ReplicaInspector.workingSet(leader)).isEmpty();
+  }
+
+  /** It may have gigabytes, and is closed. */
+  @Test
+  void replacedStateMachineIsNeitherKeptNorAsked() {
+    nodes.leadGroupsOnFirstNode(GROUPS);
+    writeToFirst(GROUPS);
+    RaftServer follower = nodes.member(2);
+    Registers former = (Registers) follower.stateMachine();
+    former.throwNext(index -> {});
+    assertThat(ReplicaInspector.workingSet(follower)).contains(former);
+    assertThat(ReplicaInspector.takesClients(follower)).isFalse();
+
+    writeToFirst(1);
+    assertThat(ReplicaInspector.workingSet(follower)).doesNotContain(former);
+    assertThat(ReplicaInspector.takesClients(follower)).isTrue();
   }
 
   @Test

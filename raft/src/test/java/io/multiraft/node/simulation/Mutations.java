@@ -80,7 +80,7 @@ final class Mutations {
           new Mutation(
               "a state on disk gets ahead of the log on disk",
               "group/replica/AppliedState",
-              "applier.isOnDisk() ? Math.min(index, core.durableIndex()) : index",
+              "awaitsSync ? core.durableIndex() : index",
               "index",
               StatesOnDisk.class),
           new Mutation(

@@ -85,6 +85,12 @@ class Registers implements StateMachine {
     onThrow = told;
   }
 
+  /** Tells one that is to throw from the one that replaces it. */
+  @Override
+  public boolean acceptsRaftClients() {
+    return onThrow == null;
+  }
+
   /** What nobody can read changes. */
   void spoil() {
     hidden++;

@@ -34,7 +34,10 @@ public final class Applier {
     /** Entries up to the index are applied; these are the commands among them and their results. */
     void applied(long index, List<CommittedEntry> commands, List<byte[]> results);
 
-    /** The state machine was replaced by one restored at this position. */
+    /** A new, empty state machine is used from now on. */
+    void replaced(StateMachine machine);
+
+    /** The state machine was restored at this position. */
     void restored(AppliedPosition now);
 
     /** A window of entries is applied, and its hash can be compared. */
@@ -446,6 +449,7 @@ public final class Applier {
     stopped = true; // nothing to close if the factory throws
     current.replace(applied.index());
     stopped = false;
+    outcome.replaced(current.machine());
   }
 
   private void failSnapshot(String why) {

@@ -5,6 +5,7 @@ import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.loop.FatalErrors;
+import io.multiraft.node.raft.core.Prefetched;
 import io.netty.util.IllegalReferenceCountException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -26,7 +27,7 @@ final class CurrentStateMachine {
   private final StateSource saved;
   private final Executor closer;
 
-  private volatile StateMachineRef ref;
+  @Prefetched private volatile StateMachineRef ref;
 
   /** Whether reads are refused. Set before a new state machine is published. */
   private volatile boolean restoring = true;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.NodeVersion;
 import io.multiraft.node.StateMachine;
+import io.multiraft.node.raft.core.Prefetched;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -18,7 +19,7 @@ public final class StateHasher {
   private static final long RELEASE = crcOf(NodeVersion.CURRENT.getBytes(UTF_8));
 
   private final int windowEntries;
-  private final CRC32C crc = new CRC32C();
+  @Prefetched private final CRC32C crc = new CRC32C();
   private long results;
 
   /** First index of the current window, 0 if its beginning was missed. */

@@ -1,6 +1,7 @@
 package io.multiraft.node.group.apply;
 
 import io.multiraft.node.StateMachine;
+import io.multiraft.node.raft.core.Prefetched;
 import io.netty.util.AbstractReferenceCounted;
 import io.netty.util.ReferenceCounted;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
  * touch freed memory. Thread-safe.
  */
 final class StateMachineRef extends AbstractReferenceCounted {
-  private final StateMachine machine;
+  @Prefetched private final StateMachine machine;
   private final Optional<DiskState> disk;
   private final Consumer<StateMachineRef> close;
 

@@ -2,7 +2,6 @@ package io.multiraft.node.group.loop;
 
 import io.multiraft.node.log.Batch;
 import io.multiraft.node.log.NodeLog;
-import io.multiraft.node.port.shared.MpscQueue;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayDeque;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
@@ -46,27 +46,22 @@ public final class GroupEventLoop {
   private final ElectionLimiter electionLimiter;
   private final TimeShare catchUpTime;
 
-  /** Of the groups that have pending actions, in the order in which they got them. */
-  private final MpscQueue<Inbox> queued = new MpscQueue<>();
-
+  private final RunQueue queued = new RunQueue();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Set<LoopMember> groups = new LinkedHashSet<>();
   private final Queue<LoopMember> dirty = new ArrayDeque<>();
   private final Queue<LoopMember> waiting = new ArrayDeque<>();
   private final LongAdder longSlices = new LongAdder();
+  private final Prefetcher prefetcher = new Prefetcher();
 
   /** Gets what the groups persist in the current turn, or the next. */
   private Batch batch;
 
   private boolean inTurn;
   private long turns;
-  private int slices;
 
   /** A turn has failed, and what its groups had staged is lost. */
   private boolean writesLost;
-
-  /** Begins the next turn, because the last one had served it already. */
-  private Inbox servedAgain;
 
   /** Time after the last action of this turn, so that the clock is read once per action. */
   private long turnNanos;
@@ -198,7 +193,11 @@ public final class GroupEventLoop {
   /** Like {@link #execute(LoopMember, Runnable)}, without an object of its own. */
   public void execute(Inbox inbox, GroupAction action) {
     if (inbox.add(action)) {
-      queued.add(inbox);
+      if (loop.inEventLoop()) {
+        queued.add(inbox);
+      } else {
+        queued.addFromAnyThread(inbox);
+      }
       if (ended) {
         refuseQueued();
       } else {
@@ -220,9 +219,7 @@ public final class GroupEventLoop {
   private void refuseQueued() {
     List<GroupAction> left = new ArrayList<>();
     synchronized (queued) { // in place of the loop's thread
-      Inbox inbox = servedAgain != null ? servedAgain : queued.poll();
-      servedAgain = null;
-      for (; inbox != null; inbox = queued.poll()) {
+      for (Inbox inbox = queued.poll(); inbox != null; inbox = queued.poll()) {
         do {
           for (GroupAction action = inbox.poll(); action != null; action = inbox.poll()) {
             left.add(action);
@@ -284,6 +281,7 @@ public final class GroupEventLoop {
       if (!batch.isEmpty()) {
         Batch filled = batch;
         batch = filled.next();
+        prefetcher.batchSubmitted();
         if (!writesLost) { // else the log would have a gap
           log.submit(filled);
         }
@@ -295,7 +293,7 @@ public final class GroupEventLoop {
       inTurn = false;
       busyNanos += turnNanos - startNanos;
     }
-    if (servedAgain != null || !queued.isEmpty() || !dirty.isEmpty()) {
+    if (queued.peek() != null || !dirty.isEmpty()) {
       schedule();
     }
   }
@@ -308,16 +306,12 @@ public final class GroupEventLoop {
   private void serve(long endNanos) {
     int served = 0;
     do {
-      Inbox inbox = servedAgain != null ? servedAgain : queued.poll();
-      servedAgain = null;
-      if (inbox == null) {
+      Inbox inbox = queued.peek();
+      if (inbox == null || !inbox.beginSlice(turns)) {
         return;
       }
-      if (!inbox.beginSlice(turns)) {
-        servedAgain = inbox;
-        return;
-      }
-      inbox.prefetch(++slices);
+      queued.poll();
+      prefetcher.beforeSlice(inbox, queued);
       try {
         serve(inbox);
       } finally {
@@ -390,6 +384,10 @@ public final class GroupEventLoop {
     if (sequence > 0) {
       Runnable durable = group.inbox().durableCallback(this).forReady(sequence);
       if (group.log().persistStaged(batch, durable)) {
+        Optional<Runnable> prefetch = prefetcher.afterSync(group.inbox());
+        if (prefetch.isPresent()) {
+          batch.onDurable(prefetch.get());
+        }
         batch.onDurable(durable);
       }
     } else if (group.log().hasStaged()) {

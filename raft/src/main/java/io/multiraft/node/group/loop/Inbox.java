@@ -1,6 +1,7 @@
 package io.multiraft.node.group.loop;
 
 import io.multiraft.node.port.shared.MpscQueue;
+import io.multiraft.node.raft.core.Prefetched;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
@@ -21,6 +22,9 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   /** Finding the working set pays only for a group that needs it this often. */
   private static final int BUSY_SLICES = 16;
 
+  /** It is found again this often, since arrays in it are replaced when they grow. */
+  private static final int REFRESH_SLICES = 1_024;
+
   private final LoopMember group;
 
   /** Actions that the loop has not taken yet, the last one first. */
@@ -32,7 +36,9 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   /** Actions that the loop has taken, in their order. */
   private GroupAction first;
 
+  @Prefetched(afterSync = true)
   private DurableCallback durableCallback;
+
   private boolean dirty;
   private boolean waiting;
   private boolean inSlice;
@@ -40,8 +46,8 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   private int lastSlice;
   private int coldSlices;
 
-  /** See {@link WorkingSet}; null unless this is one of many busy groups. */
-  private Object[] workingSet;
+  /** See {@link WorkingSet}; null until this is one of many busy groups. */
+  private WorkingSet workingSet;
 
   public Inbox(LoopMember group) {
     this.group = group;
@@ -131,23 +137,31 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   }
 
   /**
-   * Loads the group into the processor's caches, if other groups have pushed it out.
+   * Notes that the group is used; returns whether others had pushed it out of the processor's
+   * caches.
    *
    * @param slice counts the slices of all groups of the loop
    */
-  void prefetch(int slice) {
+  boolean touch(int slice) {
     boolean cold = slice - lastSlice > CACHED_SLICES;
     lastSlice = slice;
-    if (!cold || (workingSet == null && ++coldSlices < BUSY_SLICES)) {
-      return;
+    if (cold && Math.floorMod(++coldSlices, REFRESH_SLICES) == BUSY_SLICES) {
+      workingSet = new WorkingSet(group);
     }
-    if (workingSet == null) {
-      workingSet = WorkingSet.of(group);
-    }
-    WorkingSet.prefetch(workingSet);
+    return cold;
   }
 
-  /** The group has other parts now, or is quiescent and should take little memory. On the loop. */
+  /** Loads the action that was added last; see {@link WorkingSet}. */
+  int prefetchAction() {
+    GroupAction last = added;
+    return last == null || last.next == null ? 0 : 1;
+  }
+
+  WorkingSet workingSet() {
+    return workingSet;
+  }
+
+  /** The group has other parts now. On the loop. */
   public void forgetWorkingSet() {
     workingSet = null;
     coldSlices = 0;

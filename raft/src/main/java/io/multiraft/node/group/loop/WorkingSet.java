@@ -1,81 +1,60 @@
 package io.multiraft.node.group.loop;
 
-import io.multiraft.node.raft.core.Prefetched;
-import java.lang.reflect.Field;
-import java.util.ArrayList;
-import java.util.Arrays;
+import io.multiraft.node.log.MemberLog;
 import java.util.List;
 
 /**
  * The objects of a group that every write uses. With a thousand busy groups, none of them is in the
  * processor's caches when the group's slice begins. Code that follows references waits for each in
  * turn; from an array the processor loads many at once.
+ *
+ * <p>Java has no instruction to prefetch, so this reads from them. The results mean nothing, but
+ * the caller must keep them, or the compiler drops the reads.
  */
 final class WorkingSet {
-  private static final ClassValue<List<Field>> MARKED =
-      new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-          List<Field> marked =
-              Arrays.stream(type.getDeclaredFields())
-                  .filter(field -> field.isAnnotationPresent(Prefetched.class))
-                  .toList();
-          marked.forEach(field -> field.setAccessible(true));
-          return marked;
-        }
-      };
+  /** So many compressed references share a line of the processor's caches. */
+  private static final int REFERENCES_PER_LINE = 16;
 
-  private WorkingSet() {}
+  /** Begins with those that are used after a sync. */
+  private final Object[] objects;
 
-  /**
-   * Returns the group and what {@link Prefetched} fields lead to. Elements of a list count if they
-   * have such fields themselves.
-   */
-  static Object[] of(Object group) {
-    List<Object> found = new ArrayList<>(List.of(group));
-    for (int i = 0; i < found.size(); i++) {
-      Object owner = found.get(i);
-      if (owner instanceof List<?> list) {
-        for (Object element : list) {
-          if (!MARKED.get(element.getClass()).isEmpty()) {
-            add(element, found);
-          }
-        }
-      } else {
-        for (Field field : MARKED.get(owner.getClass())) {
-          add(valueOf(field, owner), found);
-        }
-      }
-    }
-    return found.toArray();
+  private final int afterSyncCount;
+  private final Inbox inbox;
+  private final MemberLog log;
+
+  WorkingSet(LoopMember group) {
+    List<Object> afterSync = PrefetchedFields.follow(List.of(group), true);
+    afterSyncCount = afterSync.size();
+    objects = PrefetchedFields.follow(afterSync, false).toArray();
+    inbox = group.inbox();
+    log = group.log();
   }
 
-  @SuppressWarnings("ReferenceEquality") // equal objects are still in two places
-  private static void add(Object object, List<Object> found) {
-    for (int i = 0; i < found.size(); i++) {
-      if (found.get(i) == object) {
-        return;
-      }
-    }
-    if (object != null) {
-      found.add(object);
-    }
+  private int count(boolean afterSync) {
+    return afterSync ? afterSyncCount : objects.length;
   }
 
-  private static Object valueOf(Field field, Object owner) {
-    try {
-      return field.get(owner);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(e);
+  /** Loads the array of objects. */
+  int loadReferences(boolean afterSync) {
+    int nulls = 0;
+    for (int i = count(afterSync) - 1; i >= 0; i -= REFERENCES_PER_LINE) {
+      nulls += objects[i] == null ? 1 : 0;
     }
+    return nulls;
   }
 
-  /** Reads the header of each object, since Java has no instruction to prefetch. */
-  static void prefetch(Object[] objects) {
-    for (Object object : objects) {
-      if (object.getClass() == WorkingSet.class) { // never, but the compiler must look
+  /** Loads the header of each object. */
+  void loadObjects(boolean afterSync) {
+    int count = count(afterSync);
+    for (int i = 0; i < count; i++) {
+      if (objects[i].getClass() == WorkingSet.class) { // never, but the compiler must look
         throw new AssertionError();
       }
     }
+  }
+
+  /** Loads the objects that each write replaces. */
+  long loadLatest() {
+    return log.prefetchTail() + inbox.prefetchAction();
   }
 }

@@ -33,6 +33,8 @@ final class GroupRegistry {
   /** The same, for finding one: several times for each request of a client. */
   private final GroupTable<Replica> runningById = new GroupTable<>();
 
+  private final GroupTable<ClientAccess> clientAccess = new GroupTable<>();
+
   /** Groups on disk that have no state machine yet and do not run. */
   private final ConcurrentSkipListMap<Integer, RecoveredState.Group> waiting =
       new ConcurrentSkipListMap<>();
@@ -60,6 +62,7 @@ final class GroupRegistry {
   /** Adds a running replica, or replaces the one of the same group. */
   synchronized void addRunning(Replica group) {
     running.put(group.groupId(), group);
+    clientAccess.put(group.groupId(), group.clientAccess());
     runningById.put(group.groupId(), group);
     byName.merge(
         nameKey(group.spec()),
@@ -76,6 +79,7 @@ final class GroupRegistry {
     boolean here = running.remove(group.groupId(), group);
     if (here) {
       runningById.remove(group.groupId());
+      clientAccess.remove(group.groupId());
       byName.computeIfPresent(
           nameKey(group.spec()),
           (name, ids) -> {
@@ -188,9 +192,9 @@ final class GroupRegistry {
 
   /** A group as needed for the authorization of clients. */
   Optional<ClientRules.KnownGroup> findForClients(int groupId) {
-    Replica group = running(groupId);
-    return group != null
-        ? group.forClients()
+    ClientAccess access = clientAccess.get(groupId);
+    return access != null
+        ? access.get()
         : Optional.ofNullable(waiting.get(groupId))
             .map(StoredSpec::of)
             .map(spec -> ClientAccess.describe(spec, true));

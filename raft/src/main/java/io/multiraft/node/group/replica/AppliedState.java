@@ -2,6 +2,7 @@ package io.multiraft.node.group.replica;
 
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.DescribedState;
+import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.apply.AppliedPosition;
 import io.multiraft.node.group.apply.Applier;
 import io.multiraft.node.group.apply.CorruptionChecker;
@@ -31,7 +32,10 @@ final class AppliedState implements Applier.Outcome {
      */
     void applied(long index, List<CommittedEntry> commands, List<byte[]> results);
 
-    /** The state machine was replaced by one restored from a snapshot. */
+    /** A new, empty state machine is used from now on. */
+    void replaced(StateMachine machine);
+
+    /** The state machine was restored from a snapshot. */
     void restored(long index);
 
     /** Applying has stopped for good. */
@@ -49,6 +53,10 @@ final class AppliedState implements Applier.Outcome {
   @Prefetched private final UsageCounters usage;
   private long appliedIndex;
   private long committedIndex;
+
+  /** Whether committed entries are held back until they are durable. */
+  private boolean awaitsSync;
+
   private boolean leaderCommitKnown;
 
   AppliedState(
@@ -129,12 +137,13 @@ final class AppliedState implements Applier.Outcome {
   void committed(long index) {
     committedIndex = index;
     // After a loss of power, a state on disk must not be ahead of the log on disk.
-    applier.committed(applier.isOnDisk() ? Math.min(index, core.durableIndex()) : index);
+    awaitsSync = applier.isOnDisk() && index > core.durableIndex();
+    applier.committed(awaitsSync ? core.durableIndex() : index);
   }
 
   /** Applies committed entries that had to become durable on this node first. */
   void durable() {
-    if (applier.isOnDisk()) {
+    if (awaitsSync) {
       committed(committedIndex);
     }
   }
@@ -167,6 +176,11 @@ final class AppliedState implements Applier.Outcome {
     core.applied(appliedIndex);
     usage.applied(commands);
     listener.applied(appliedIndex, commands, results);
+  }
+
+  @Override
+  public void replaced(StateMachine machine) {
+    listener.replaced(machine);
   }
 
   @Override

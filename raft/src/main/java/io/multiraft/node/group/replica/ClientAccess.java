@@ -1,19 +1,33 @@
 package io.multiraft.node.group.replica;
 
+import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.port.shared.ClientRules;
 import java.util.Optional;
 
 /**
  * What the authorization of clients needs to know about a group. It asks several times for each
- * request, so the answer is kept until it changes. Any thread.
+ * request, mostly while the group is not in the processor's caches, so all of it is kept here. Any
+ * thread.
  */
 public final class ClientAccess {
-  private record Known(GroupSpec spec, boolean accepts, Optional<ClientRules.KnownGroup> group) {}
+  private volatile StateMachine machine;
 
-  private volatile Known last;
+  /** The answer while the state machine accepts clients. */
+  private volatile Optional<ClientRules.KnownGroup> accepting;
 
-  ClientAccess() {}
+  ClientAccess(GroupSpec spec, StateMachine machine) {
+    setSpec(spec);
+    setMachine(machine);
+  }
+
+  void setSpec(GroupSpec spec) {
+    accepting = Optional.of(describe(spec, true));
+  }
+
+  void setMachine(StateMachine current) {
+    machine = current;
+  }
 
   /**
    * Describes a group.
@@ -27,14 +41,10 @@ public final class ClientAccess {
         accepts && !GroupSpec.isClosed(spec.uid()));
   }
 
-  /** As {@link #describe}, but makes a new description only after a change. */
-  @SuppressWarnings("ReferenceEquality") // the spec itself is rarely in the processor's caches
-  Optional<ClientRules.KnownGroup> get(GroupSpec spec, boolean accepts) {
-    Known known = last;
-    if (known == null || known.spec() != spec || known.accepts() != accepts) {
-      known = new Known(spec, accepts, Optional.of(describe(spec, accepts)));
-      last = known;
-    }
-    return known.group();
+  /** Describes the group as it is now; never empty. */
+  public Optional<ClientRules.KnownGroup> get() {
+    return machine.acceptsRaftClients()
+        ? accepting
+        : accepting.map(group -> new ClientRules.KnownGroup(group.name(), group.uid(), false));
   }
 }

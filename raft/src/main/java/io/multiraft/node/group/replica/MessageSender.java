@@ -38,8 +38,11 @@ final class MessageSender {
   private final int serverId;
   private final RaftCore core;
   private final Peers nodes;
-  private final NuRaftLink link;
-  @Prefetched private final UnansweredRequests incoming;
+  @Prefetched private final NuRaftLink link;
+
+  @Prefetched(afterSync = true)
+  private final UnansweredRequests incoming;
+
   private final ReplicaExecutor executor;
 
   /**

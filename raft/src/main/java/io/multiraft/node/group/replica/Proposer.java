@@ -37,7 +37,7 @@ final class Proposer implements ForwardedProposal.Listener {
   private final ReplicaContext context;
   private final NuRaftLink link;
   private final ReplicaExecutor executor;
-  private final BooleanSupplier isStuck;
+  @Prefetched private final BooleanSupplier isStuck;
   private final RefusedProposals refused;
   @Prefetched private final ProposalQueue queue;
   @Prefetched private final AtomicLong queuedBytes = new AtomicLong();

@@ -1,6 +1,7 @@
 package io.multiraft.node.group.replica;
 
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.apply.AppliedPosition;
 import io.multiraft.node.group.loop.GroupEventLoop;
@@ -17,7 +18,6 @@ import io.multiraft.node.group.snapshot.DurableSnapshots;
 import io.multiraft.node.log.GroupLog;
 import io.multiraft.node.log.MemberLog;
 import io.multiraft.node.log.PinnedSegment;
-import io.multiraft.node.port.shared.ClientRules;
 import io.multiraft.node.port.shared.PeerConnections;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.core.Prefetched;
@@ -58,16 +58,29 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   private final int serverId;
   private final BiConsumer<Replica, String> onDivergence;
   private final GroupEventLoop loop;
-  @Prefetched private final MemberLog log;
-  @Prefetched private final RaftCore core;
-  @Prefetched private final ReplicaExecutor executor;
+
+  @Prefetched(afterSync = true)
+  private final MemberLog log;
+
+  @Prefetched(afterSync = true)
+  private final RaftCore core;
+
+  @Prefetched(afterSync = true)
+  private final ReplicaExecutor executor;
+
   @Prefetched private final ReplicaStatus status;
-  @Prefetched private final MessageSender messenger;
+
+  @Prefetched(afterSync = true)
+  private final MessageSender messenger;
+
   private final DurableConfig config;
-  private final GroupQuiescence quiescence;
+  @Prefetched private final GroupQuiescence quiescence;
   @Prefetched private final RaftTicker ticker;
   @Prefetched private final PendingCalls calls;
-  @Prefetched private final AppliedState state;
+
+  @Prefetched(afterSync = true)
+  private final AppliedState state;
+
   @Prefetched private final ReplicaSnapshots snapshots;
   @Prefetched private final ReadyHandler readyHandler;
   private final LocalRaftServer server;
@@ -75,7 +88,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   @Prefetched private final ReplicaRequests requests;
   @Prefetched private final TurnReview review;
   private final ReplicaLifecycle lifecycle;
-  private final ClientAccess clientAccess = new ClientAccess();
+  @Prefetched private final ClientAccess clientAccess;
+
+  @Prefetched(afterSync = true)
   private final Inbox inbox = new Inbox(this);
 
   /**
@@ -122,6 +137,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
             AppliedPosition.beginning(spec.initialConfig()),
             snapshot);
     state = new AppliedState(this, core, saved, loop, executor, context, this);
+    clientAccess = new ClientAccess(spec, state.applier().machine());
     snapshots =
         new ReplicaSnapshots(
             this, core, state.applier(), saved, loop, context, link, messenger::respondWhenDurable);
@@ -238,6 +254,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
         this,
         () -> {
           spec = owned;
+          clientAccess.setSpec(owned);
           status.changeOwner(owned);
           updateStatus(loop.nanoTime());
           // Pending calls came from clients of the former owner and must not reach the new owner's
@@ -255,9 +272,8 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   }
 
   /** The group as needed for the authorization of clients, for each of their requests. */
-  public Optional<ClientRules.KnownGroup> forClients() {
-    boolean accepts = state.applier().machine().acceptsRaftClients();
-    return clientAccess.get(spec, accepts);
+  public ClientAccess clientAccess() {
+    return clientAccess;
   }
 
   /** Starts and ends this replica. */
@@ -355,7 +371,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
 
   /** Updates everything that depends on more than the indexes of the core. */
   private void review(boolean news, long now) {
-    if (review.isDue()) {
+    if (review.hasOtherParts()) {
       inbox.forgetWorkingSet();
     }
     review.remember(); // first: what changes below is new
@@ -438,6 +454,12 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     if (status.applied(index, state.stateMachineStatus())) {
       loop.markDirty(this);
     }
+  }
+
+  @Override
+  public void replaced(StateMachine machine) {
+    clientAccess.setMachine(machine);
+    inbox.forgetWorkingSet();
   }
 
   @Override

@@ -32,7 +32,7 @@ final class ReplicaSnapshots {
   private final SnapshotSender sender;
   private final SnapshotReceiver receiver;
   private final NuRaftSnapshotSender nuRaftSender;
-  private final NuRaftSnapshotReceiver nuRaftReceiver;
+  @Prefetched private final NuRaftSnapshotReceiver nuRaftReceiver;
 
   ReplicaSnapshots(
       ReplicaHandle group,

@@ -22,13 +22,15 @@ final class TurnReview {
 
   /** Whether there is anything new since {@link #remember}. */
   boolean isDue() {
-    return config == null
-        || term != core.term()
-        || role != core.role()
+    return hasOtherParts()
         || leaderServerId != core.leaderServerId()
         || quiescent != core.isQuiescent()
-        || !core.config().equals(config)
         || core.hasNuRaftServer();
+  }
+
+  /** Whether the core may have replaced objects since {@link #remember}. */
+  boolean hasOtherParts() {
+    return term != core.term() || role != core.role() || !core.config().equals(config);
   }
 
   /** Everything that depends on the core's state will follow now. */

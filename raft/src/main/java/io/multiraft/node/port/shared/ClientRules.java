@@ -60,17 +60,17 @@ public record ClientRules(
    */
   Responder forCurrentOwner(RequestFrame request, Responder client) {
     Optional<KnownGroup> group = groups.apply(request.groupId());
-    return group.isEmpty() ? client : new OwnersResponder(request, group.get().uid(), client);
+    return group.isEmpty() ? client : new OwnersResponder(request, group, client);
   }
 
   private final class OwnersResponder implements Responder {
     private final RequestFrame request;
-    private final String ownerUid;
+    private final Optional<KnownGroup> before;
     private final Responder client;
 
-    OwnersResponder(RequestFrame request, String ownerUid, Responder client) {
+    OwnersResponder(RequestFrame request, Optional<KnownGroup> before, Responder client) {
       this.request = request;
-      this.ownerUid = ownerUid;
+      this.before = before;
       this.client = client;
     }
 
@@ -87,7 +87,8 @@ public record ClientRules(
 
     private boolean isStillOwner() {
       Optional<KnownGroup> now = groups.apply(request.groupId());
-      return now.isPresent() && now.get().uid().equals(ownerUid);
+      return now.equals(before) // mostly the same object, which then need not be loaded
+          || now.map(KnownGroup::uid).equals(before.map(KnownGroup::uid));
     }
 
     @Override

@@ -20,13 +20,16 @@ import java.util.function.IntToLongFunction;
  * its entry is committed, not when it is appended (wire protocol, section 8.2).
  */
 final class Configurations {
-  private final ArrayDeque<ClusterConfig> uncommitted = new ArrayDeque<>(0);
+  @Prefetched private final ArrayDeque<ClusterConfig> uncommitted = new ArrayDeque<>(0);
   private final Map<Integer, Integer> priorities = new HashMap<>(0);
   @Prefetched private ClusterConfig inForce;
-  @Prefetched private int[] voters;
+
+  @Prefetched(afterSync = true)
+  private int[] voters;
 
   /** Reused by {@link #reachedByQuorum}. */
-  @Prefetched private long[] reached;
+  @Prefetched(afterSync = true)
+  private long[] reached;
 
   private int highestPriority;
   private boolean hasNuRaftServer;

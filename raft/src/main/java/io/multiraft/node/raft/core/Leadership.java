@@ -27,7 +27,10 @@ final class Leadership {
 
   private final RaftState state;
   private final RaftConfig config;
-  @Prefetched private final Replication replication;
+
+  @Prefetched(afterSync = true)
+  private final Replication replication;
+
   @Prefetched private final LeaderQuiescence quiescence;
   @Prefetched private final LeadershipTransfer transfer;
   private final MembershipChanges changes;

@@ -11,7 +11,10 @@ final class LongRows {
   private static final int FIRST_ROWS = 2;
 
   private final int columns;
-  @Prefetched private long[] values = NONE;
+
+  @Prefetched(afterSync = true)
+  private long[] values = NONE;
+
   private int size;
 
   LongRows(int columns) {

@@ -11,7 +11,8 @@ final class PersistedReadys {
   private static final int VOTED_FOR = 3;
 
   /** Readys that are being written, and what will be durable then. */
-  @Prefetched private final LongRows outstanding = new LongRows(4);
+  @Prefetched(afterSync = true)
+  private final LongRows outstanding = new LongRows(4);
 
   private long handedOutSequence;
   private long durableIndex;

@@ -26,7 +26,10 @@ final class Raft {
   private final RaftState state;
   @Prefetched private final Election election;
   @Prefetched private final FollowerQuiescence followerQuiescence;
-  @Prefetched private final RoleTransitions roles;
+
+  @Prefetched(afterSync = true)
+  private final RoleTransitions roles;
+
   @Prefetched private final FollowerLog followerLog;
   @Prefetched private final ForwardedReadIndex forwardedReads;
   private final TransferMessages transfers;

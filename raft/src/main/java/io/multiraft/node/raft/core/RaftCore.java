@@ -30,8 +30,12 @@ import java.util.random.RandomGenerator;
  * @see <a href="https://raft.github.io/raft.pdf">Raft</a>
  */
 public final class RaftCore {
-  @Prefetched private final RaftState state;
-  @Prefetched private final Raft raft;
+  @Prefetched(afterSync = true)
+  private final RaftState state;
+
+  @Prefetched(afterSync = true)
+  private final Raft raft;
+
   @Prefetched private final ReadyTracker readyTracker;
 
   /**

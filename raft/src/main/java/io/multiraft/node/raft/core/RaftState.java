@@ -18,8 +18,13 @@ final class RaftState {
   private final int selfServerId;
   private final RaftLog log;
   private final RandomGenerator random;
-  @Prefetched private final Configurations membership;
-  @Prefetched private final PersistedReadys durability;
+
+  @Prefetched(afterSync = true)
+  private final Configurations membership;
+
+  @Prefetched(afterSync = true)
+  private final PersistedReadys durability;
+
   @Prefetched private final Outbox outbox;
 
   private long nowNanos;

@@ -24,8 +24,10 @@ final class Replication {
   private final long term;
 
   /** By ascending server id. */
-  @Prefetched private final List<Progress> peers = new ArrayList<>(2);
+  @Prefetched(afterSync = true)
+  private final List<Progress> peers = new ArrayList<>(2);
 
+  @Prefetched(afterSync = true)
   private final IntToLongFunction matchIndexOf = this::matchIndex;
 
   /** The highest index that a NuRaft server acknowledged and then lost. */

@@ -12,7 +12,8 @@ final class RoleTransitions {
   private final FollowerQuiescence followerQuiescence;
 
   /** Not null exactly while {@link Role#LEADER}. */
-  @Prefetched private Leadership leadership;
+  @Prefetched(afterSync = true)
+  private Leadership leadership;
 
   private StepDownReason stepDownReason;
 

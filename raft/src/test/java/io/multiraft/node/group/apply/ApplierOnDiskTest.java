@@ -129,6 +129,9 @@ class ApplierOnDiskTest {
     }
 
     @Override
+    public void replaced(StateMachine machine) {}
+
+    @Override
     public void restored(AppliedPosition now) {
       events.add("restored " + now.index());
     }

@@ -33,6 +33,7 @@ class ApplierTest {
   private final Queue<Runnable> poolTasks = new ArrayDeque<>();
   private final Queue<Runnable> loopTasks = new ArrayDeque<>();
   private final List<Machine> machines = new ArrayList<>();
+  private final List<StateMachine> replacements = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
   private final List<String> results = new ArrayList<>();
   private final List<String> snapshots = new ArrayList<>();
@@ -105,6 +106,7 @@ class ApplierTest {
     assertThat(machines.get(0).closed).isTrue();
     assertThat(text()).isEqualTo("abc");
     assertThat(results).containsExactly("1=a", "2=ab", "restored 0", "1=a", "2=ab", "4=abc");
+    assertThat(replacements).containsExactly(machines.get(1));
     assertThat(applier.applied().config().logIndex()).isEqualTo(3);
     assertThat(failure).isNull();
   }
@@ -467,6 +469,11 @@ class ApplierTest {
       for (int i = 0; i < commands.size(); i++) {
         results.add(commands.get(i).index() + "=" + new String(answers.get(i), UTF_8));
       }
+    }
+
+    @Override
+    public void replaced(StateMachine machine) {
+      replacements.add(machine);
     }
 
     @Override

@@ -23,6 +23,7 @@ public final class ReplicaInspector {
   private static final VarHandle CONTEXT;
   private static final VarHandle OLDEST_READ_OFFSET;
   private static final VarHandle WORKING_SET;
+  private static final VarHandle OBJECTS;
 
   static {
     try {
@@ -36,9 +37,13 @@ public final class ReplicaInspector {
       OLDEST_READ_OFFSET =
           MethodHandles.privateLookupIn(GroupLog.class, MethodHandles.lookup())
               .findVarHandle(GroupLog.class, "oldestReadOffset", long.class);
+      Class<?> workingSet = Inbox.class.getDeclaredField("workingSet").getType();
+      OBJECTS =
+          MethodHandles.privateLookupIn(workingSet, MethodHandles.lookup())
+              .findVarHandle(workingSet, "objects", Object[].class);
       WORKING_SET =
           MethodHandles.privateLookupIn(Inbox.class, MethodHandles.lookup())
-              .findVarHandle(Inbox.class, "workingSet", Object[].class);
+              .findVarHandle(Inbox.class, "workingSet", workingSet);
     } catch (ReflectiveOperationException e) {
       throw new ExceptionInInitializerError(e);
     }
@@ -57,8 +62,13 @@ public final class ReplicaInspector {
 
   /** What the member's event loop prefetches; empty if it does not. */
   public static List<Object> workingSet(RaftServer member) {
-    Object[] objects = (Object[]) WORKING_SET.get(group(member).inbox());
-    return objects == null ? List.of() : List.of(objects);
+    Object set = WORKING_SET.get(group(member).inbox());
+    return set == null ? List.of() : List.of((Object[]) OBJECTS.get(set));
+  }
+
+  /** Whether clients may use the member's group. */
+  public static boolean takesClients(RaftServer member) {
+    return group(member).clientAccess().get().orElseThrow().takesClients();
   }
 
   /** How many more snapshots the member's node may send now. */

@@ -413,6 +413,9 @@ class SnapshotCreatorTest {
     }
 
     @Override
+    public void replaced(StateMachine machine) {}
+
+    @Override
     public void restored(AppliedPosition now) {
       creator.applied(0);
     }
