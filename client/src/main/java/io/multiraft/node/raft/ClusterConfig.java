@@ -26,7 +26,7 @@ public record ClusterConfig(
     List<ServerConfig> servers) {
   public ClusterConfig {
     Objects.requireNonNull(userContext, "userContext");
-    servers = ServerLists.intern(servers);
+    servers = List.copyOf(servers);
   }
 
   /** A group's first configuration. */
