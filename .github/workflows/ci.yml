@@ -25,10 +25,12 @@ jobs:
   tests:
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    strategy:
+      matrix: {java: [17, 25]}
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: {distribution: temurin, java-version: 17, cache: maven}
+        with: {distribution: temurin, java-version: "${{ matrix.java }}", cache: maven}
       - uses: actions/setup-go@v5
         with: {go-version: stable, cache: false}
       - name: Kubernetes' API server, etcd and kubectl, for the tests that want real ones
@@ -42,7 +44,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.java }}
           path: |
             */target/surefire-reports
             */target/failsafe-reports

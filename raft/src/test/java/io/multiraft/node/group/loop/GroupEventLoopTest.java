@@ -50,7 +50,9 @@ public class GroupEventLoopTest {
 
   /** A member that persists nothing. */
   public static class Member implements LoopMember {
+    @SuppressWarnings("this-escape") // the inbox only keeps the reference
     final Inbox inbox = new Inbox(this);
+
     final AtomicInteger collected = new AtomicInteger();
     volatile Throwable crash;
 
