@@ -1,14 +1,23 @@
 package io.multiraft.node.group.loop;
 
+import io.netty.channel.EventLoop;
+
 /** Tells a group that one of its Readys is durable. Can be used again after it has run. */
 final class DurableCallback implements Runnable {
-  private final GroupEventLoop loop;
+  /** Where the group runs. */
+  interface Loop {
+    EventLoop eventLoop();
+
+    void execute(LoopMember group, Runnable action);
+  }
+
+  private final Loop loop;
   private final LoopMember group;
 
   /** Of the Ready that is being persisted; 0 if there is none. */
   private long sequence;
 
-  DurableCallback(GroupEventLoop loop, LoopMember group) {
+  DurableCallback(Loop loop, LoopMember group) {
     this.loop = loop;
     this.group = group;
   }

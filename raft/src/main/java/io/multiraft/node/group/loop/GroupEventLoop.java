@@ -26,7 +26,7 @@ import java.util.function.LongSupplier;
  * a slice continues after the others. Actions may be added from any thread; everything else runs on
  * the loop.
  */
-public final class GroupEventLoop {
+public final class GroupEventLoop implements DurableCallback.Loop {
   private static final int MAX_ACTIONS_PER_SLICE = 1_024;
   private static final long MAX_SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
   private static final long MAX_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
@@ -103,6 +103,7 @@ public final class GroupEventLoop {
     return loop.scheduleWithFixedDelay(() -> runOrFail(check), nanos, nanos, TimeUnit.NANOSECONDS);
   }
 
+  @Override
   public EventLoop eventLoop() {
     return loop;
   }
@@ -186,6 +187,7 @@ public final class GroupEventLoop {
   }
 
   /** Runs an action of a group in one of the next turns; an exception stops only that group. */
+  @Override
   public void execute(LoopMember group, Runnable action) {
     execute(group.inbox(), GroupAction.of(action));
   }

@@ -58,7 +58,7 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   }
 
   /** The group's own callback, for a Ready that waits alone. On the loop. */
-  DurableCallback durableCallback(GroupEventLoop loop) {
+  DurableCallback durableCallback(DurableCallback.Loop loop) {
     if (durableCallback == null) {
       durableCallback = new DurableCallback(loop, group);
     }
