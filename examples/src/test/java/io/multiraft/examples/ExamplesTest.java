@@ -102,6 +102,9 @@ class ExamplesTest {
             threads.submit(
                 () -> new SingleGroup(own, directory.resolve("node-" + own), endpoints)));
       }
+      for (Future<SingleGroup> node : nodes) {
+        get(node); // two nodes can write, but the third needs both of them to start
+      }
       SingleGroup second = get(nodes.get(1));
       assertThat(
               Deposits.make(
