@@ -168,11 +168,20 @@ public final class RaftLauncher implements AutoCloseable {
         throw refused;
       }
       throw new IllegalStateException(e.getCause());
+    } catch (TimeoutException e) {
+      throw launcher.notStarted(groupId, timeout);
     } finally {
       if (!running) {
         launcher.close();
       }
     }
+  }
+
+  private TimeoutException notStarted(int groupId, Duration timeout) {
+    List<String> silent = peerQueries.unanswered();
+    String cause = silent.isEmpty() ? "" : ": no answer from " + String.join(", ", silent);
+    return new TimeoutException(
+        "group %d did not start within %d ms%s".formatted(groupId, timeout.toMillis(), cause));
   }
 
   /** The default group of single-group mode. */

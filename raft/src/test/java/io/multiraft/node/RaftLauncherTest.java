@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,22 @@ class RaftLauncherTest {
 
     nodes.start(3);
     assertThat(get(waiting).status().members()).hasSize(3);
+  }
+
+  @Test
+  void timeoutOfSingleGroupNamesTheMissingNode() {
+    int port = FreePorts.next();
+    String missing = "127.0.0.1:" + FreePorts.next();
+    assertThatThrownBy(
+            () ->
+                RaftLauncher.init(
+                    LauncherConfig.of(Launchers.node(directory, 1, port).build()),
+                    id -> new CounterMachine(),
+                    RaftMember.listOf("127.0.0.1:" + port, missing),
+                    GroupOptions.of(RaftLauncher.SINGLE_GROUP),
+                    Duration.ofMillis(300)))
+        .isInstanceOf(TimeoutException.class)
+        .hasMessage("group 0 did not start within 300 ms: no answer from " + missing);
   }
 
   @Test

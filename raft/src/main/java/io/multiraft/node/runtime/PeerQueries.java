@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -33,6 +34,9 @@ public final class PeerQueries {
   /** By endpoint. Has an entry as long as a probe is planned or under way. Guards itself. */
   private final Map<String, List<Query>> waiting = new HashMap<>();
 
+  /** The endpoint of each query that has not ended, whether it is under way or waiting. */
+  private final Map<Query, String> open = new ConcurrentHashMap<>();
+
   /**
    * @param askOnce asks the node at an endpoint for its report on a group
    */
@@ -59,8 +63,15 @@ public final class PeerQueries {
   CompletableFuture<GroupReport> ask(String endpoint, int groupId, long timeoutMillis) {
     long deadlineNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     Query query = new Query(groupId, deadlineNanos, new CompletableFuture<>());
+    open.put(query, endpoint);
+    query.answer().whenComplete((report, failure) -> open.remove(query));
     send(endpoint, query);
     return query.answer();
+  }
+
+  /** Returns the endpoints whose answers are still awaited, sorted. */
+  public List<String> unanswered() {
+    return open.values().stream().distinct().sorted().toList();
   }
 
   private void send(String endpoint, Query query) {

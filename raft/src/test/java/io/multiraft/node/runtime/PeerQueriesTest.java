@@ -80,6 +80,20 @@ class PeerQueriesTest {
   }
 
   @Test
+  void namesOnlyTheNodesThatAreStillAwaited() {
+    CompletableFuture<GroupReport> ofB = queries.ask(B, 1, TIMEOUT_MILLIS);
+    askForGroups(A, 2);
+    assertThat(queries.unanswered()).containsExactly(A, B);
+
+    up.add(A);
+    runTimers();
+    assertThat(queries.unanswered()).containsExactly(B);
+
+    ofB.cancel(false);
+    assertThat(queries.unanswered()).isEmpty();
+  }
+
+  @Test
   void failsEachQueryAfterItsOwnTimeout() {
     CompletableFuture<GroupReport> early = queries.ask(A, 1, TIMEOUT_MILLIS);
     CompletableFuture<GroupReport> patient = queries.ask(A, 2, Long.MAX_VALUE);
