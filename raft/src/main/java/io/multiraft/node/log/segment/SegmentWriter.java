@@ -14,12 +14,14 @@ import java.security.SecureRandom;
 /**
  * Writes blocks to the newest segment, through one buffer outside the heap. The file is filled with
  * zeros ahead of the data, because a sync that also has to change the file's length takes about
- * half as long again.
+ * half as long again. Not while syncs are large: then it costs more to write each byte twice.
  */
 public final class SegmentWriter implements Closeable {
   private static final int BUFFER_BYTES = 1 << 20;
   private static final int ZERO_FILL_BYTES = 1 << 20;
   private static final int ZEROS_BYTES = 64 << 10;
+  private static final int LARGE_SYNC_BYTES = 64 << 10;
+  private static final int AVERAGED_SYNCS = 8;
   private static final SecureRandom RANDOM = new SecureRandom();
 
   private final Segments segments;
@@ -32,6 +34,7 @@ public final class SegmentWriter implements Closeable {
   private FileLayer.OpenFile file;
   private long bufferPosition;
   private long zeroedTo;
+  private long meanSyncBytes;
   private long durableOffset;
   private boolean published;
   private boolean zeroFillAhead = true;
@@ -139,6 +142,7 @@ public final class SegmentWriter implements Closeable {
 
   /** Makes everything appended durable. */
   public void sync() throws IOException {
+    meanSyncBytes += (endOffset() - durableOffset - meanSyncBytes) / AVERAGED_SYNCS;
     if (!published) {
       publish();
       return;
@@ -176,7 +180,7 @@ public final class SegmentWriter implements Closeable {
   }
 
   private void zeroFill() throws IOException {
-    if (bufferPosition <= zeroedTo || !zeroFillAhead) {
+    if (bufferPosition <= zeroedTo || !zeroFillAhead || meanSyncBytes >= LARGE_SYNC_BYTES) {
       return;
     }
     long to = (bufferPosition / ZERO_FILL_BYTES + 1) * ZERO_FILL_BYTES;
