@@ -212,7 +212,7 @@ public final class SnapshotStore {
   }
 
   StoredSnapshot publish(SnapshotName name, PendingFile pendingFile) throws IOException {
-    boolean deleted;
+    boolean cancelled;
     try {
       pendingFile.sync();
       synchronized (this) {
@@ -231,15 +231,15 @@ public final class SnapshotStore {
     pendingFile.file.close();
     synchronized (this) { // so that delete() finds it in one of the two maps
       pendingFile.release();
-      if (!pendingFile.cancelled) {
-        add(name);
-        deleted = deleteOld(name.groupId());
-      } else {
+      cancelled = pendingFile.cancelled;
+      if (cancelled) {
         deleteFile(name);
-        deleted = true;
+      } else {
+        add(name);
+        deleteOld(name.groupId()); // without a sync: after a crash, open() deletes it again
       }
     }
-    if (deleted) {
+    if (cancelled) {
       files.syncDirectory(directory);
     }
     return new StoredSnapshot(this, name.groupId(), name.index(), name.term());

@@ -246,7 +246,7 @@ class SnapshotStoreTest {
         finished = !files.isOff();
         SnapshotStore after = open(files.afterPowerCut(random));
         List<StoredSnapshot> found = after.all(1);
-        assertThat(found).as("cut %d", cut).isNotEmpty();
+        assertThat(found).as("cut %d", cut).hasSize(2);
         assertThat(found.get(0).index()).isBetween(committed ? 3L : 2L, 3L);
         for (StoredSnapshot each : found) {
           assertThat(read(each))
