@@ -289,6 +289,20 @@ class GroupFailureIsolationTest {
     }
   }
 
+  @Test
+  void earlySnapshotKeepsEntriesForFollowers() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, 1)) {
+      cluster.addGroup(1);
+      RaftServer member = cluster.member(1, 1);
+      member.append("a".getBytes(UTF_8)).get(30, TimeUnit.SECONDS);
+
+      ReplicaInspector.askForEarlySnapshot(member, 1);
+
+      await().atMost(30, TimeUnit.SECONDS).until(() -> member.status().snapshotIndex() > 0);
+      assertThat(ReplicaInspector.log(member).firstIndex()).isEqualTo(1);
+    }
+  }
+
   /** At its bound the log asks with each new segment, and a snapshot writes the whole state. */
   @Test
   void compactsWithoutAnotherSnapshotIfTheLastOneSuffices() throws Exception {

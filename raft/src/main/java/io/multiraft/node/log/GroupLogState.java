@@ -73,6 +73,11 @@ final class GroupLogState {
     return stateOffset;
   }
 
+  /** Index of the newest snapshot; 0 if there is none. */
+  long snapshotIndex() {
+    return snapshot == null ? 0 : snapshot.index();
+  }
+
   GroupState toRecord() {
     return new GroupState(
         creation,

@@ -98,8 +98,7 @@ final class LogState {
   long maxIndexBefore(int groupId, long baseOffset) {
     long maxIndex = 0;
     for (SegmentContents segment : segments.headMap(baseOffset).values()) {
-      SegmentContents.Entries entries = segment.entries().get(groupId);
-      maxIndex = Math.max(maxIndex, entries == null ? 0 : entries.maxIndex());
+      maxIndex = Math.max(maxIndex, segment.maxIndex(groupId));
     }
     return maxIndex;
   }

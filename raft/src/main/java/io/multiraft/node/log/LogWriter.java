@@ -160,6 +160,7 @@ final class LogWriter implements LogDriver.Steps {
             if (space.isLow()) {
               purger.spaceIsLow(driver.nanoTime());
             }
+            purger.grownTo(durableOffset);
             purger.afterSync(this::runInBackground);
             if (purger.hasWork()) {
               driver.workAvailable();

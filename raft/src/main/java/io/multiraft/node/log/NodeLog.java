@@ -104,8 +104,8 @@ public final class NodeLog implements AutoCloseable {
   }
 
   /**
-   * Sets who is asked to release the oldest segment when the log exceeds its bound. Called on the
-   * writer's thread, so it must not block. Set before the first {@link #submit}.
+   * Sets who is asked to release old segments when the log nears its bound. Called on the writer's
+   * thread, so it must not block. Set before the first {@link #submit}.
    */
   public void onPinnedSegment(Consumer<PinnedSegment> listener) {
     purger.onPinnedSegment(listener);

@@ -38,6 +38,12 @@ final class SegmentContents {
     return entries.computeIfAbsent(groupId, id -> new Entries());
   }
 
+  /** The highest index of the group's entries here; 0 if none. */
+  long maxIndex(int groupId) {
+    Entries ofGroup = entries.get(groupId);
+    return ofGroup == null ? 0 : ofGroup.maxIndex();
+  }
+
   void addGroup(int groupId) {
     groupIds.add(groupId);
   }

@@ -43,6 +43,7 @@ final class SegmentPurger {
   private final LogState state;
   private final long maxLogBytes;
   private final List<Segment> inOrder;
+  private final SnapshotSchedule schedule;
 
   private volatile Consumer<PinnedSegment> onPinnedSegment = pinned -> {};
 
@@ -75,9 +76,10 @@ final class SegmentPurger {
     this.state = state;
     this.maxLogBytes = maxLogBytes;
     this.inOrder = new ArrayList<>(segments.inOrder());
+    this.schedule = new SnapshotSchedule(state, maxLogBytes);
   }
 
-  /** Sets who is asked to release the oldest segment when the log exceeds its bound. */
+  /** Sets who is asked to release old segments when the log nears its bound. */
   void onPinnedSegment(Consumer<PinnedSegment> listener) {
     onPinnedSegment = listener;
   }
@@ -98,6 +100,13 @@ final class SegmentPurger {
     askedSequence = oldest().header().sequence();
     askedGroups = pinning.size();
     askToRelease(pinning, overdue);
+    schedule.plan(
+        inOrder.stream().mapToLong(each -> each.header().baseOffset()).toArray(), smallTailBytes());
+  }
+
+  /** The log has grown to this offset. */
+  void grownTo(long endOffset) {
+    schedule.askDue(endOffset, onPinnedSegment);
   }
 
   /** Writes are refused, so that no new segment will start. Rewriting would take more space. */
@@ -240,8 +249,7 @@ final class SegmentPurger {
         groupIds.subList(0, Math.min(groupIds.size(), MAX_LOGGED_GROUPS)));
     long releasedEnd =
         inOrder.get(Math.max(1, inOrder.size() / RELEASED_PART_OF_LOG)).header().baseOffset();
-    // Rewriting frees nothing, so all small tails together must leave room in the log.
-    long smallBytes = Math.min(SMALL_TAIL_BYTES, maxLogBytes / 2 / state.groups().size());
+    long smallBytes = smallTailBytes();
     for (int groupId : groupIds) {
       long tailBytes = state.entryBytes(groupId);
       Remedy remedy = Remedy.SNAPSHOT;
@@ -249,8 +257,21 @@ final class SegmentPurger {
         creditBytes -= tailBytes;
         remedy = Remedy.REWRITE;
       }
-      long lastIndex = state.maxIndexBefore(groupId, releasedEnd);
+      long lastIndex = lastIndexToRelease(groupId, releasedEnd);
       onPinnedSegment.accept(new PinnedSegment(groupId, lastIndex, tailBytes, remedy));
     }
+  }
+
+  /** Rewriting frees nothing, so all small tails together must leave room in the log. */
+  private long smallTailBytes() {
+    return Math.min(SMALL_TAIL_BYTES, maxLogBytes / 2 / Math.max(1, state.groups().size()));
+  }
+
+  /** Only the oldest segment is worth a new snapshot; else the last one limits what is released. */
+  private long lastIndexToRelease(int groupId, long releasedEnd) {
+    long wanted = state.maxIndexBefore(groupId, releasedEnd);
+    long required = state.segmentContents(oldest().header().baseOffset()).maxIndex(groupId);
+    long saved = state.groups().get(groupId).snapshotIndex();
+    return saved < required ? wanted : Math.min(wanted, saved);
   }
 }

@@ -6,10 +6,12 @@ import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.log.PinnedSegment.Remedy;
 import io.multiraft.node.log.file.NodeIdentity;
 import io.multiraft.node.raft.core.HardState;
+import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The log keeps to its bound if groups do what it asks of them, and no more than that. */
@@ -25,11 +28,19 @@ class LogBoundTest {
   private static final int SEGMENT_BYTES = 16 << 10;
   private static final int SEGMENTS = 8;
   private static final int RESERVE_BYTES = 1 << 20;
+  private static final int MANY_GROUPS = 300;
 
   private final SimulatedFiles files = new SimulatedFiles();
   private final Map<Integer, GroupLog> groups = new TreeMap<>();
   private final Queue<PinnedSegment> asked = new ArrayDeque<>();
   private final List<Remedy> applied = new ArrayList<>();
+
+  /** For each snapshot, the number of writes before it. */
+  private final List<Integer> snapshotTimes = new ArrayList<>();
+
+  private int writes;
+  private long segmentBytes = SEGMENT_BYTES;
+  private int segments = SEGMENTS;
   private SteppedDriver driver;
 
   /** Writing such tails again frees nothing, however small each of them is. */
@@ -41,7 +52,7 @@ class LogBoundTest {
 
         assertThat(log.metrics().segments()).isLessThanOrEqualTo(SEGMENTS + 3);
       }
-      assertThat(applied).containsOnly(Remedy.SNAPSHOT);
+      assertThat(applied).containsOnly(Remedy.SNAPSHOT, Remedy.EARLY_SNAPSHOT);
     }
   }
 
@@ -73,13 +84,17 @@ class LogBoundTest {
         writeToEachAndObey(log);
       }
       applied.clear();
+      snapshotTimes.clear();
 
       long untilBytes = log.metrics().bytes() + 20 * SEGMENT_BYTES;
       while (log.metrics().bytes() < untilBytes) {
         writeToEachAndObey(log);
       }
 
-      assertThat(applied).as("every second segment").hasSizeBetween(4 * 9, 4 * 11);
+      assertThat(applied)
+          .as("every second segment, and up to the end of each snapshot")
+          .hasSizeBetween(4 * 9, 4 * 12);
+      assertThat(snapshotTimes).hasSize(4 * 2);
     }
   }
 
@@ -148,6 +163,62 @@ class LogBoundTest {
     }
   }
 
+  @Test
+  void groupsThatAreWrittenEvenlyTakeTheirSnapshotsInTurn() throws Exception {
+    try (NodeLog log = openForManyGroups()) {
+      while (log.metrics().bytes() < 4 * segments * segmentBytes) {
+        writeToEachAndObey(log);
+
+        assertThat(log.metrics().segments()).isLessThanOrEqualTo(segments + 2);
+      }
+    }
+
+    assertThat(mostSnapshotsInTenWrites()).isLessThanOrEqualTo(MANY_GROUPS / 20);
+    assertThat(snapshotTimes)
+        .as("about one for each log")
+        .hasSizeBetween(4 * MANY_GROUPS, 5 * MANY_GROUPS);
+  }
+
+  @Test
+  void snapshotsThatAreLateAfterARestartAreTakenInTurnToo() throws Exception {
+    try (NodeLog log = openForManyGroups()) {
+      while (log.metrics().segments() < segments - 3) {
+        groups.values().forEach(group -> write(log, group));
+      }
+    }
+    asked.clear();
+
+    try (NodeLog log = openForManyGroups()) {
+      while (!applied.contains(Remedy.SNAPSHOT)) {
+        writeToEachAndObey(log);
+      }
+    }
+
+    assertThat(snapshotTimes).hasSize(MANY_GROUPS);
+    assertThat(mostSnapshotsInTenWrites()).isLessThanOrEqualTo(MANY_GROUPS / 20);
+  }
+
+  @Test
+  void idleGroupsAndAFewBusyOnesAreNotAskedEarly() throws Exception {
+    try (NodeLog log = openForManyGroups()) {
+      writeToEachAndObey(log);
+      while (asked.isEmpty()) {
+        write(log, groups.get(1 + writes % SnapshotSchedule.MAX_UNSCHEDULED_GROUPS));
+      }
+    }
+
+    assertThat(asked)
+        .extracting(PinnedSegment::remedy)
+        .containsOnly(Remedy.SNAPSHOT, Remedy.REWRITE);
+  }
+
+  private long mostSnapshotsInTenWrites() {
+    return Collections.max(
+        snapshotTimes.stream()
+            .collect(Collectors.groupingBy(time -> time / 10, Collectors.counting()))
+            .values());
+  }
+
   private void checkSpace(NodeLog log) {
     assertThat(log.checkSpace()).isTrue();
     drain();
@@ -161,6 +232,7 @@ class LogBoundTest {
   }
 
   private void write(NodeLog log, GroupLog group) {
+    writes++;
     long index = group.lastIndex() + 1;
     group.append(index, NodeLogTest.entries(1, (int) index, 1, 1000));
     group.stage(new HardState(1, 1, index));
@@ -174,10 +246,22 @@ class LogBoundTest {
       if (pinned.remedy() == Remedy.REWRITE) {
         group.rewriteTail();
       } else if (pinned.lastIndex() >= group.firstIndex()) {
-        group.compact(pinned.lastIndex() + 1, Workload.snapshot(group.lastIndex(), 1));
+        boolean early = pinned.remedy() == Remedy.EARLY_SNAPSHOT;
+        group.compact(
+            early ? group.firstIndex() : pinned.lastIndex() + 1,
+            snapshotWith(group, pinned.lastIndex()));
       }
       submit(log, group);
     }
+  }
+
+  private SnapshotMeta snapshotWith(GroupLog group, long index) {
+    Optional<SnapshotMeta> last = group.snapshot().filter(meta -> meta.index() >= index);
+    if (last.isPresent()) {
+      return last.get();
+    }
+    snapshotTimes.add(writes);
+    return Workload.snapshot(group.lastIndex(), 1);
   }
 
   private void submit(NodeLog log, GroupLog group) {
@@ -191,13 +275,20 @@ class LogBoundTest {
     }
   }
 
+  /** Sixteen segments as by default, each with an entry of every group. */
+  private NodeLog openForManyGroups() throws IOException {
+    segmentBytes = 512 << 10;
+    segments = 16;
+    return open(MANY_GROUPS);
+  }
+
   private NodeLog open(int groupCount) throws IOException {
     NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1);
     identity.close();
     driver = new SteppedDriver();
     NodeLogConfig config =
         new NodeLogConfig(
-            identity, SEGMENT_BYTES, 1 << 20, 100, 100, SEGMENTS * SEGMENT_BYTES, RESERVE_BYTES);
+            identity, segmentBytes, 1 << 20, 100, 100, segments * segmentBytes, RESERVE_BYTES);
     NodeLog log =
         NodeLog.open(
             files,

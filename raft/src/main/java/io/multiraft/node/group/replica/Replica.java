@@ -297,10 +297,10 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
 
   /** Lets the node's log delete a segment that only this group still needs. Any thread. */
   public void unpinSegment(PinnedSegment held) {
-    if (held.remedy() == PinnedSegment.Remedy.SNAPSHOT) {
-      executor.execute(() -> snapshots.compactUpTo(held.lastIndex()));
-    } else {
-      loop.execute(this, this::rewriteTail);
+    switch (held.remedy()) {
+      case SNAPSHOT -> executor.execute(() -> snapshots.compactUpTo(held.lastIndex()));
+      case EARLY_SNAPSHOT -> executor.execute(() -> snapshots.prepareCompaction(held.lastIndex()));
+      case REWRITE -> loop.execute(this, this::rewriteTail);
     }
   }
 

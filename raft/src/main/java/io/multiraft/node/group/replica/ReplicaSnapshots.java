@@ -129,6 +129,11 @@ final class ReplicaSnapshots {
     creator.compact(lastIndex);
   }
 
+  /** Takes the snapshot that {@link #compactUpTo} will need for this entry. */
+  void prepareCompaction(long lastIndex) {
+    creator.prepareCompaction(lastIndex);
+  }
+
   /** Gives up transfers that have timed out; returns whether anything is still in progress. */
   boolean expire(long nowNanos) {
     boolean taken = creator.expire(nowNanos);

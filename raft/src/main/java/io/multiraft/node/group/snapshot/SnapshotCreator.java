@@ -145,10 +145,26 @@ public final class SnapshotCreator implements SnapshotCallback {
     long savedIndex = replacing ? 0 : saved.intactSnapshotIndex();
     compactRequired(savedIndex); // also if another snapshot fails, as on a full disk
     if (savedIndex < lastIndex) {
-      // Thousands of groups are asked at once, and on a busy event loop a permit is held for long.
-      long expectedBytes = saved.lastFileBytes() + bytesSince;
-      begin((int) Math.min(AsyncSemaphore.SHARES, 1 + expectedBytes / SHARE_BYTES));
+      beginForLog();
     }
+  }
+
+  /**
+   * Takes the snapshot that {@link #compact} will need for this entry. Not after a recent failure,
+   * nor of a state machine on disk, which is synced then in any case.
+   */
+  public void prepareCompaction(long lastIndex) {
+    if (!applier.isOnDisk()
+        && saved.intactSnapshotIndex() < lastIndex
+        && applier.appliedIndex() >= Math.max(lastIndex, notBeforeIndex)) {
+      beginForLog();
+    }
+  }
+
+  /** Thousands of groups are asked, and on a busy event loop a permit is held for long. */
+  private void beginForLog() {
+    long expectedBytes = saved.lastFileBytes() + bytesSince;
+    begin((int) Math.min(AsyncSemaphore.SHARES, 1 + expectedBytes / SHARE_BYTES));
   }
 
   private void compactRequired(long durableIndex) {

@@ -103,6 +103,12 @@ public final class ReplicaInspector {
     group(member).unpinSegment(new PinnedSegment(1, lastIndex, 1, PinnedSegment.Remedy.SNAPSHOT));
   }
 
+  /** The same will soon be the case. */
+  public static void askForEarlySnapshot(RaftServer member, long lastIndex) {
+    group(member)
+        .unpinSegment(new PinnedSegment(1, lastIndex, 1, PinnedSegment.Remedy.EARLY_SNAPSHOT));
+  }
+
   /** From where on in the node's log everything is that this member reads; 0 for its start. */
   public static long oldestReadOffset(RaftServer member) {
     return (long) OLDEST_READ_OFFSET.getVolatile(log(member));

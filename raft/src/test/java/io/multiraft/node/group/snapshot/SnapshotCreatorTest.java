@@ -306,6 +306,69 @@ class SnapshotCreatorTest {
     assertThat(countFreeShares()).isEqualTo(AsyncSemaphore.SHARES);
   }
 
+  @Test
+  void earlySnapshotKeepsTheTailAndSavesTheOneAtTheBound() {
+    commit(5);
+    settle();
+
+    creator.prepareCompaction(3);
+    settle();
+    assertThat(saved.index()).isEqualTo(5);
+    assertThat(keptFromIndex).isEqualTo(1);
+
+    commit(5);
+    settle();
+    creator.prepareCompaction(5);
+    creator.compact(5);
+    settle();
+    assertThat(saved.index()).isEqualTo(5);
+    assertThat(keptFromIndex).isEqualTo(6);
+  }
+
+  @Test
+  void takesNoEarlySnapshotThatWouldLackTheEntry() {
+    commit(5);
+    settle();
+
+    creator.prepareCompaction(6);
+    settle();
+
+    assertThat(saved.index()).isZero();
+  }
+
+  @Test
+  void stateMachineOnDiskIsNotSyncedEarly() throws IOException {
+    start(MachineOnDisk::new);
+    commit(5);
+    settle();
+
+    creator.prepareCompaction(3);
+    settle();
+
+    assertThat(saved.index()).isZero();
+  }
+
+  @Test
+  void failedEarlySnapshotIsRepeatedAtTheBound() {
+    commit(5);
+    settle();
+    writing =
+        out -> {
+          writing = next -> {};
+          throw new IOException("no space");
+        };
+
+    for (int segment = 0; segment < 2; segment++) {
+      creator.prepareCompaction(3);
+      settle();
+    }
+    assertThat(saved.index()).isZero();
+
+    creator.compact(3);
+    settle();
+    assertThat(saved.index()).isEqualTo(5);
+  }
+
   /** Transfers and restores use the same threads. */
   @Test
   void waitsForOtherWritesOutsideOfThePool() {

@@ -1,0 +1,94 @@
+package io.multiraft.node.log;
+
+import io.multiraft.node.log.PinnedSegment.Remedy;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Spreads the snapshots that the log's bound requires. Groups that are written evenly would all
+ * need one at the same time, so they are asked before, one by one, and as late as possible. Time is
+ * counted in log offsets. On the writer's thread.
+ */
+final class SnapshotSchedule {
+  /** So few groups wait for the bound, which saves snapshots. */
+  static final int MAX_UNSCHEDULED_GROUPS = 16;
+
+  /** Snapshots are at most this part of the log apart. */
+  private static final int MAX_GAP_PART_OF_LOG = 512;
+
+  /** Groups that are behind their schedule, as after a restart, are asked this much faster. */
+  private static final int CATCH_UP_FACTOR = 4;
+
+  /** A request, and the log offset at which it is due. */
+  private record Due(long offset, PinnedSegment request) {}
+
+  private final LogState state;
+  private final long maxLogBytes;
+
+  /** By offset; at most one for each group. */
+  private final Deque<Due> schedule = new ArrayDeque<>();
+
+  SnapshotSchedule(LogState state, long maxLogBytes) {
+    this.state = state;
+    this.maxLogBytes = maxLogBytes;
+  }
+
+  /**
+   * Replaces the schedule when a segment has started.
+   *
+   * @param baseOffsets of all segments, ascending
+   * @param smallTailBytes groups with no more entries write them again, and need no snapshot
+   */
+  void plan(long[] baseOffsets, long smallTailBytes) {
+    schedule.clear();
+    long now = baseOffsets[baseOffsets.length - 1];
+    if (now - baseOffsets[0] < maxLogBytes / 3) {
+      return; // nobody is asked more than half a log early
+    }
+    List<Due> deadlines = deadlines(baseOffsets, smallTailBytes);
+    if (deadlines.size() <= MAX_UNSCHEDULED_GROUPS) {
+      return;
+    }
+    long gapBytes = maxLogBytes / Math.max(MAX_GAP_PART_OF_LOG, 2L * deadlines.size());
+    long latest = Long.MAX_VALUE;
+    for (int i = deadlines.size() - 1; i >= 0; i--) {
+      latest = Math.min(latest, deadlines.get(i).offset()) - gapBytes;
+      long earliest = now + i * gapBytes / CATCH_UP_FACTOR;
+      schedule.addFirst(new Due(Math.max(earliest, latest), deadlines.get(i).request()));
+    }
+  }
+
+  /** Passes on the requests that are due once the log ends at this offset. */
+  void askDue(long endOffset, Consumer<PinnedSegment> groups) {
+    while (!schedule.isEmpty() && schedule.getFirst().offset() <= endOffset) {
+      groups.accept(schedule.removeFirst().request());
+    }
+  }
+
+  /** When the bound reaches each group's first entry after its snapshot, if it has not yet. */
+  private List<Due> deadlines(long[] baseOffsets, long smallTailBytes) {
+    int newest = baseOffsets.length - 1;
+    List<Due> deadlines = new ArrayList<>();
+    for (GroupLogState group : state.groups().values()) {
+      int groupId = group.creation().groupId();
+      for (int i = 0; i < newest; i++) {
+        long maxIndex = state.segmentContents(baseOffsets[i]).maxIndex(groupId);
+        if (maxIndex > group.snapshotIndex() && group.needsEntries(maxIndex, baseOffsets[i + 1])) {
+          PinnedSegment request =
+              new PinnedSegment(
+                  groupId, maxIndex, state.entryBytes(groupId), Remedy.EARLY_SNAPSHOT);
+          deadlines.add(new Due(baseOffsets[i] + maxLogBytes, request));
+          break;
+        }
+      }
+    }
+    deadlines.removeIf(
+        due -> due.offset() <= baseOffsets[newest] || due.request().tailBytes() <= smallTailBytes);
+    deadlines.sort(Comparator.comparingLong(Due::offset));
+    return deadlines;
+  }
+}
