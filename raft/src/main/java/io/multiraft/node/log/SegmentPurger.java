@@ -267,7 +267,7 @@ final class SegmentPurger {
     return Math.min(SMALL_TAIL_BYTES, maxLogBytes / 2 / Math.max(1, state.groups().size()));
   }
 
-  /** Only the oldest segment is worth a new snapshot; else the last one limits what is released. */
+  /** Stops at the group's snapshot if that releases the oldest segment, so it needs no new one. */
   private long lastIndexToRelease(int groupId, long releasedEnd) {
     long wanted = state.maxIndexBefore(groupId, releasedEnd);
     long required = state.segmentContents(oldest().header().baseOffset()).maxIndex(groupId);

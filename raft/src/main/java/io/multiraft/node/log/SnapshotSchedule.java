@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * counted in log offsets. On the writer's thread.
  */
 final class SnapshotSchedule {
-  /** So few groups wait for the bound, which saves snapshots. */
+  /** Up to this many groups are not asked early, since that makes snapshots more frequent. */
   static final int MAX_UNSCHEDULED_GROUPS = 16;
 
   /** Snapshots are at most this part of the log apart. */
@@ -41,7 +41,7 @@ final class SnapshotSchedule {
    * Replaces the schedule when a segment has started.
    *
    * @param baseOffsets of all segments, ascending
-   * @param smallTailBytes groups with no more entries write them again, and need no snapshot
+   * @param smallTailBytes a tail of up to this size is written again, and needs no snapshot
    */
   void plan(long[] baseOffsets, long smallTailBytes) {
     schedule.clear();

@@ -193,9 +193,7 @@ class DamageTest {
       SteppedDriver driver = new SteppedDriver();
       try (NodeLog log = NodeLog.open(files, DIRECTORY, config(identity), driver, e -> {})) {
         run.with(log, driver);
-        while (driver.step()) {
-          continue;
-        }
+        driver.drain();
         files.powerOff();
       }
     }
@@ -386,9 +384,7 @@ class DamageTest {
         log.submit(new Batch(Runnable::run).add(group));
         driver.step();
       }
-      while (driver.step()) {
-        continue;
-      }
+      driver.drain();
       files.powerOff();
     }
     List<Path> segments = segments(files);

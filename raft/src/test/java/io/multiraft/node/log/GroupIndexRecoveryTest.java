@@ -209,9 +209,7 @@ class GroupIndexRecoveryTest {
     for (int start = 1; start <= 2; start++) {
       try (NodeLog log = open(files, 4096, 1 << 20)) {
         assertThat(log.recovered().failedGroups()).isEmpty();
-        while (driver.step()) {
-          continue;
-        }
+        driver.drain();
       }
     }
     try (NodeLog log = open(files, 4096, 1 << 20)) {
@@ -271,9 +269,7 @@ class GroupIndexRecoveryTest {
 
   private void submit(NodeLog log, GroupLog group) {
     log.submit(new Batch(Runnable::run).add(group));
-    while (driver.step()) {
-      continue;
-    }
+    driver.drain();
   }
 
   private NodeLog open(SimulatedFiles files, long segmentBytes, long maxLogBytes)

@@ -221,7 +221,7 @@ class LogBoundTest {
 
   private void checkSpace(NodeLog log) {
     assertThat(log.checkSpace()).isTrue();
-    drain();
+    driver.drain();
   }
 
   private void writeToEachAndObey(NodeLog log) {
@@ -266,13 +266,7 @@ class LogBoundTest {
 
   private void submit(NodeLog log, GroupLog group) {
     log.submit(new Batch(Runnable::run).add(group));
-    drain();
-  }
-
-  private void drain() {
-    while (driver.step()) {
-      continue;
-    }
+    driver.drain();
   }
 
   /** Sixteen segments as by default, each with an entry of every group. */

@@ -143,9 +143,7 @@ class NoSpaceTest {
 
   private static void submit(NodeLog log, SteppedDriver driver, GroupLog group) {
     log.submit(new Batch(Runnable::run).add(group));
-    while (driver.step()) {
-      continue;
-    }
+    driver.drain();
   }
 
   private static void unexpected(Throwable e) {

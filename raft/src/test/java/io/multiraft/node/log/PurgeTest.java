@@ -87,7 +87,7 @@ class PurgeTest {
       }
       assertThat(files.list(LOG)).hasSizeGreaterThan(10);
       log.submit(new Batch(Runnable::run).add(new LifecycleRecord.GroupRemoved(1, "uid-1")));
-      drain();
+      driver.drain();
       assertThat(files.list(LOG)).hasSize(1);
     }
     try (NodeLog log = open()) {
@@ -268,13 +268,7 @@ class PurgeTest {
 
   private void submit(NodeLog log, GroupLog group) {
     log.submit(new Batch(Runnable::run).add(group));
-    drain();
-  }
-
-  private void drain() {
-    while (driver.step()) {
-      continue;
-    }
+    driver.drain();
   }
 
   private NodeLog open() throws IOException {

@@ -58,11 +58,16 @@ final class SteppedDriver implements LogDriver {
     return true;
   }
 
-  @Override
-  public void awaitStopped() {
+  /** Steps until there is nothing to write. */
+  void drain() {
     while (step()) {
       continue;
     }
+  }
+
+  @Override
+  public void awaitStopped() {
+    drain();
     awaitBackground();
   }
 

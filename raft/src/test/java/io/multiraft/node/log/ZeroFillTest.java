@@ -74,9 +74,7 @@ class ZeroFillTest {
       List<LogEntry> entries = NodeLogTest.entries(1, acknowledged.size() + 1, 1, bytes);
       group.append(group.lastIndex() + 1, entries);
       log.submit(new Batch(Runnable::run).add(group).onDurable(() -> acknowledged.addAll(entries)));
-      while (driver.step()) {
-        continue;
-      }
+      driver.drain();
     }
   }
 
