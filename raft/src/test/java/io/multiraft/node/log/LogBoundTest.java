@@ -166,7 +166,7 @@ class LogBoundTest {
   @Test
   void groupsThatAreWrittenEvenlyTakeTheirSnapshotsInTurn() throws Exception {
     try (NodeLog log = openForManyGroups()) {
-      while (log.metrics().bytes() < 4 * segments * segmentBytes) {
+      while (log.metrics().bytes() < 4L * segments * segmentBytes) {
         writeToEachAndObey(log);
 
         assertThat(log.metrics().segments()).isLessThanOrEqualTo(segments + 2);
