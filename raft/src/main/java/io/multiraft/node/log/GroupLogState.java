@@ -34,6 +34,9 @@ final class GroupLogState {
 
   private LongSupplier oldestReadOffset;
 
+  /** The group needs no new snapshot to release the log before this offset. */
+  private long releasableOffset;
+
   /** The newest segment with entries of the group, and which they are. */
   private SegmentContents segment;
 
@@ -76,6 +79,14 @@ final class GroupLogState {
   /** Index of the newest snapshot; 0 if there is none. */
   long snapshotIndex() {
     return snapshot == null ? 0 : snapshot.index();
+  }
+
+  long releasableOffset() {
+    return releasableOffset;
+  }
+
+  void setReleasableOffset(long offset) {
+    releasableOffset = offset;
   }
 
   GroupState toRecord() {

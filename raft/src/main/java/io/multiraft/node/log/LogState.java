@@ -17,9 +17,11 @@ import io.multiraft.node.log.record.LifecycleRecord.PeerSeen;
 import io.multiraft.node.raft.core.HardState;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -38,6 +40,9 @@ final class LogState {
 
   /** Of the segment that is being written. */
   private SegmentContents newest;
+
+  /** By group, the bytes of its entries in all segments but the newest. */
+  private final Map<Integer, Long> olderEntryBytes = new HashMap<>();
 
   /** A set of ids; most groups enter it again after each group index, so they are not boxed. */
   private final IntObjectMap<Boolean> unindexedGroupIds = new IntObjectHashMap<>();
@@ -71,6 +76,9 @@ final class LogState {
   void startSegment(long baseOffset) {
     Map.Entry<Long, SegmentContents> last = segments.lastEntry();
     if (last == null || last.getKey() < baseOffset) {
+      if (newest != null) {
+        newest.entries().forEach((groupId, entries) -> addOlderBytes(groupId, entries.bytes()));
+      }
       newest = new SegmentContents();
       segments.put(baseOffset, newest);
     }
@@ -80,18 +88,47 @@ final class LogState {
     return segments.get(baseOffset);
   }
 
+  /** Forgets a segment other than the newest, if it is known. */
   void removeSegment(long baseOffset) {
-    segments.remove(baseOffset);
+    SegmentContents removed = segments.remove(baseOffset);
+    if (removed != null) {
+      removed.entries().forEach((groupId, entries) -> addOlderBytes(groupId, -entries.bytes()));
+    }
+  }
+
+  /** Forgets the entries that a group has in a segment other than the newest. */
+  void removeEntries(SegmentContents segment, int groupId) {
+    addOlderBytes(groupId, -segment.entries().remove(groupId).bytes());
+  }
+
+  private void addOlderBytes(int groupId, long bytes) {
+    if (olderEntryBytes.merge(groupId, bytes, Long::sum) == 0) {
+      olderEntryBytes.remove(groupId);
+    }
   }
 
   /** Bytes of a group's entries in all segments, headers included. */
   long entryBytes(int groupId) {
-    long bytes = 0;
-    for (SegmentContents segment : segments.values()) {
-      SegmentContents.Entries entries = segment.entries().get(groupId);
-      bytes += entries == null ? 0 : entries.bytes();
+    SegmentContents.Entries entries = newest.entries().get(groupId);
+    return olderEntryBytes.getOrDefault(groupId, 0L) + (entries == null ? 0 : entries.bytes());
+  }
+
+  /**
+   * The base of the oldest segment, other than the newest, that the group cannot release without a
+   * new snapshot. Each search resumes where the last one ended.
+   */
+  OptionalLong firstSegmentAfterSnapshot(GroupLogState group) {
+    Map.Entry<Long, SegmentContents> segment = segments.ceilingEntry(group.releasableOffset());
+    while (segment.getValue() != newest) {
+      Map.Entry<Long, SegmentContents> next = segments.higherEntry(segment.getKey());
+      long maxIndex = segment.getValue().maxIndex(group.creation().groupId());
+      if (maxIndex > group.snapshotIndex() && group.needsEntries(maxIndex, next.getKey())) {
+        return OptionalLong.of(segment.getKey());
+      }
+      group.setReleasableOffset(next.getKey());
+      segment = next;
     }
-    return bytes;
+    return OptionalLong.empty();
   }
 
   /** The highest index of a group's entries in the segments before this base; 0 if none. */

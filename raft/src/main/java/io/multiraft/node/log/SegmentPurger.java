@@ -100,8 +100,7 @@ final class SegmentPurger {
     askedSequence = oldest().header().sequence();
     askedGroups = pinning.size();
     askToRelease(pinning, overdue);
-    schedule.plan(
-        inOrder.stream().mapToLong(each -> each.header().baseOffset()).toArray(), smallTailBytes());
+    schedule.plan(oldest().header().baseOffset(), next.header().baseOffset(), smallTailBytes());
   }
 
   /** The log has grown to this offset. */
@@ -204,7 +203,7 @@ final class SegmentPurger {
       if (isNeeded(groupId, next.getValue())) {
         return true;
       }
-      contents.entries().remove(groupId);
+      state.removeEntries(contents, groupId);
       GroupLogState group = state.groups().get(groupId);
       if (group != null && group.stateRefersTo(maxIndex)) {
         contents.toRestate().add(groupId);

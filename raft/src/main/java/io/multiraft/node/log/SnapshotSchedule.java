@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -40,16 +41,16 @@ final class SnapshotSchedule {
   /**
    * Replaces the schedule when a segment has started.
    *
-   * @param baseOffsets of all segments, ascending
+   * @param oldestBase where the log starts
+   * @param now where the new segment starts
    * @param smallTailBytes a tail of up to this size is written again, and needs no snapshot
    */
-  void plan(long[] baseOffsets, long smallTailBytes) {
+  void plan(long oldestBase, long now, long smallTailBytes) {
     schedule.clear();
-    long now = baseOffsets[baseOffsets.length - 1];
-    if (now - baseOffsets[0] < maxLogBytes / 3) {
+    if (now - oldestBase < maxLogBytes / 3) {
       return; // nobody is asked more than half a log early
     }
-    List<Due> deadlines = deadlines(baseOffsets, smallTailBytes);
+    List<Due> deadlines = deadlines(now, smallTailBytes);
     if (deadlines.size() <= MAX_UNSCHEDULED_GROUPS) {
       return;
     }
@@ -70,24 +71,22 @@ final class SnapshotSchedule {
   }
 
   /** When the bound reaches each group's first entry after its snapshot, if it has not yet. */
-  private List<Due> deadlines(long[] baseOffsets, long smallTailBytes) {
-    int newest = baseOffsets.length - 1;
+  private List<Due> deadlines(long now, long smallTailBytes) {
     List<Due> deadlines = new ArrayList<>();
     for (GroupLogState group : state.groups().values()) {
       int groupId = group.creation().groupId();
-      for (int i = 0; i < newest; i++) {
-        long maxIndex = state.segmentContents(baseOffsets[i]).maxIndex(groupId);
-        if (maxIndex > group.snapshotIndex() && group.needsEntries(maxIndex, baseOffsets[i + 1])) {
-          PinnedSegment request =
-              new PinnedSegment(
-                  groupId, maxIndex, state.entryBytes(groupId), Remedy.EARLY_SNAPSHOT);
-          deadlines.add(new Due(baseOffsets[i] + maxLogBytes, request));
-          break;
-        }
+      long tailBytes = state.entryBytes(groupId);
+      if (tailBytes <= smallTailBytes) {
+        continue;
+      }
+      OptionalLong base = state.firstSegmentAfterSnapshot(group);
+      if (base.isPresent() && base.getAsLong() + maxLogBytes > now) {
+        long maxIndex = state.segmentContents(base.getAsLong()).maxIndex(groupId);
+        PinnedSegment request =
+            new PinnedSegment(groupId, maxIndex, tailBytes, Remedy.EARLY_SNAPSHOT);
+        deadlines.add(new Due(base.getAsLong() + maxLogBytes, request));
       }
     }
-    deadlines.removeIf(
-        due -> due.offset() <= baseOffsets[newest] || due.request().tailBytes() <= smallTailBytes);
     deadlines.sort(Comparator.comparingLong(Due::offset));
     return deadlines;
   }
