@@ -212,6 +212,35 @@ class LogBoundTest {
         .containsOnly(Remedy.SNAPSHOT, Remedy.REWRITE);
   }
 
+  @Test
+  void groupsThatTheBoundHasReachedAreNotAskedEarlyAsWell() throws Exception {
+    try (NodeLog log = openForManyGroups()) {
+      while (asked.stream().noneMatch(pinned -> pinned.remedy() == Remedy.SNAPSHOT)) {
+        groups.values().forEach(group -> write(log, group));
+      }
+      asked.clear();
+
+      groups.values().forEach(group -> write(log, group));
+    }
+
+    assertThat(asked).extracting(PinnedSegment::remedy).doesNotContain(Remedy.EARLY_SNAPSHOT);
+  }
+
+  /** Else a group that was busy once would never have a small tail again. */
+  @Test
+  void deletedSegmentsDoNotCountTowardsATail() throws Exception {
+    try (NodeLog log = open(1)) {
+      while (log.metrics().bytes() < 3L * segments * segmentBytes) {
+        writeToEachAndObey(log);
+      }
+      while (asked.isEmpty()) {
+        write(log, groups.get(1));
+      }
+
+      assertThat(asked.element().tailBytes()).isLessThan(log.metrics().segments() * segmentBytes);
+    }
+  }
+
   private long mostSnapshotsInTenWrites() {
     return Collections.max(
         snapshotTimes.stream()

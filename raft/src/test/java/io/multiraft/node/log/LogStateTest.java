@@ -62,6 +62,14 @@ class LogStateTest {
     assertThat(state.firstSegmentAfterSnapshot(group)).hasValue(3000);
   }
 
+  @Test
+  void segmentsThatWereSearchedBeforeAreSkipped() {
+    GroupLogState group = state.groups().get(GROUP);
+    group.setReleasableOffset(1000);
+
+    assertThat(state.firstSegmentAfterSnapshot(group)).hasValue(2000);
+  }
+
   private void takeSnapshot(long index) {
     state.apply(new Compaction(GROUP, false, 1, 0, Workload.snapshot(index, 1)), 3000);
   }
