@@ -4,13 +4,16 @@ import java.util.function.LongConsumer;
 
 /**
  * Wakes a group at its next deadline. Deadlines mostly move later, so the timer stays where it is
- * and is set again when it fires early. Used on the group's event loop.
+ * in the queue, and moves on from there without waking the group. Used on the group's event loop.
  */
 public final class DeadlineTimer {
   private final TimerQueue timers;
   private final LongConsumer wake;
   private boolean set;
-  private long setNanos;
+  private long deadlineNanos;
+
+  /** The step in which the timer waits, while it is set. */
+  private long queuedNanos;
 
   /**
    * @param wake receives the time at which the timer fired
@@ -20,19 +23,29 @@ public final class DeadlineTimer {
     this.wake = wake;
   }
 
-  /** Fires soon after {@code dueNanos}, or earlier. */
+  /** Fires soon after {@code dueNanos}, instead of at any deadline that was set before. */
   public void set(long dueNanos) {
-    if (set && dueNanos - setNanos >= 0) {
-      return; // fires early enough, and is set again then
+    boolean earlier = dueNanos - deadlineNanos < 0;
+    deadlineNanos = dueNanos;
+    if (!set || (earlier && timers.roundUp(dueNanos) - queuedNanos < 0)) {
+      enqueue();
     }
-    set = true;
-    setNanos = dueNanos;
-    timers.add(dueNanos, this);
   }
 
-  /** Fires unless the timer was stopped or set again since. */
-  void fire(long dueNanos, long nowNanos) {
-    if (set && setNanos == dueNanos) {
+  private void enqueue() {
+    set = true;
+    queuedNanos = timers.roundUp(deadlineNanos);
+    timers.add(queuedNanos, this);
+  }
+
+  /** A step has come. Does nothing if the timer was stopped or has moved to another one. */
+  void fire(long stepNanos, long nowNanos) {
+    if (!set || queuedNanos != stepNanos) {
+      return;
+    }
+    if (deadlineNanos - nowNanos > 0) {
+      enqueue();
+    } else {
       set = false;
       wake.accept(nowNanos);
     }

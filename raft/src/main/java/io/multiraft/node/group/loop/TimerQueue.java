@@ -2,7 +2,9 @@ package io.multiraft.node.group.loop;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
-import java.util.PriorityQueue;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -12,18 +14,15 @@ import java.util.function.LongSupplier;
  * the loop.
  */
 final class TimerQueue {
-  /** A deadline; obsolete if its timer was set again since. */
-  private record Entry(long dueNanos, DeadlineTimer timer) implements Comparable<Entry> {
-    @Override
-    public int compareTo(Entry other) {
-      return Long.signum(dueNanos - other.dueNanos);
-    }
-  }
 
   private final EventLoop loop;
   private final LongSupplier clock;
   private final long stepNanos;
-  private final PriorityQueue<Entry> queue = new PriorityQueue<>();
+
+  /** By the time of their step. A heap of single timers would cost many cache misses for each. */
+  private final TreeMap<Long, Queue<DeadlineTimer>> steps =
+      new TreeMap<>((first, second) -> Long.signum(first - second));
+
   private ScheduledFuture<?> armed;
   private long armedNanos;
   private boolean polledSockets;
@@ -41,18 +40,22 @@ final class TimerQueue {
     return clock.getAsLong();
   }
 
-  /** Fires the timer at the first step at or after the deadline. */
-  void add(long dueNanos, DeadlineTimer timer) {
-    queue.add(new Entry(dueNanos, timer));
+  /** Returns the time of the first step at or after the deadline. */
+  long roundUp(long dueNanos) {
+    return dueNanos + Math.floorMod(-dueNanos, stepNanos);
+  }
+
+  /** Fires the timer at a time that {@link #roundUp} has returned. */
+  void add(long atNanos, DeadlineTimer timer) {
+    steps.computeIfAbsent(atNanos, any -> new ArrayDeque<>()).add(timer);
     arm();
   }
 
   private void arm() {
-    Entry first = queue.peek();
-    if (first == null) {
+    if (steps.isEmpty()) {
       return;
     }
-    long at = Math.floorDiv(first.dueNanos + stepNanos - 1, stepNanos) * stepNanos;
+    long at = steps.firstKey();
     if (armed != null && armedNanos - at <= 0) {
       return;
     }
@@ -75,13 +78,16 @@ final class TimerQueue {
       return;
     }
     polledSockets = false;
-    armed = null;
     try {
-      while (!queue.isEmpty() && queue.peek().dueNanos - now <= 0) {
-        Entry entry = queue.remove();
-        entry.timer.fire(entry.dueNanos, now);
+      while (!steps.isEmpty() && steps.firstKey() - now <= 0) {
+        long at = steps.firstKey();
+        for (Queue<DeadlineTimer> due = steps.get(at); !due.isEmpty(); ) {
+          due.remove().fire(at, now);
+        }
+        steps.remove(at);
       }
     } finally {
+      armed = null; // only now, or a timer that moves on would arm the loop for this step again
       arm(); // keep the other timers running if one throws
     }
   }
