@@ -18,7 +18,12 @@ final class LeaderQuiescence {
   private final Set<Integer> unreachable = new HashSet<>(2);
   @Prefetched private final Set<Integer> quiescentFollowers = new HashSet<>(2);
   private long lastActivityNanos;
+
+  /** Responses from this correlation on count, also to a request that has been repeated since. */
   private long roundCorrelation;
+
+  private boolean inRound;
+  private long askedNanos;
   private boolean asked;
   private boolean quiescent;
 
@@ -43,8 +48,7 @@ final class LeaderQuiescence {
   boolean wake() {
     boolean was = quiescent;
     quiescent = false;
-    quiescentFollowers.clear();
-    roundCorrelation = state.outbox().nextCorrelation(); // ignore earlier responses
+    endRound();
     lastActivityNanos = state.nowNanos();
     if (was) {
       // their nodes have answered meanwhile
@@ -53,6 +57,13 @@ final class LeaderQuiescence {
           .forEach(replication::presumeAlive);
     }
     return was;
+  }
+
+  /** Forgets who has agreed, and ignores responses to earlier requests: followers will wake. */
+  void endRound() {
+    inRound = false;
+    quiescentFollowers.clear();
+    roundCorrelation = state.outbox().nextCorrelation();
   }
 
   /** Sets whether the node of this member answers. Returns whether the leader has to wake. */
@@ -106,9 +117,12 @@ final class LeaderQuiescence {
    * when they return.
    */
   void askFollowers() {
+    if (inRound && !state.isDue(askedNanos + state.config().heartbeatPauseNanos())) {
+      return; // a busy node answers late, and more requests would keep it busy
+    }
+    inRound = true;
     asked = true;
-    quiescentFollowers.clear();
-    roundCorrelation = state.outbox().nextCorrelation();
+    askedNanos = state.nowNanos();
     for (int serverId : replication.serverIds()) {
       if (isUnreachable(serverId)) {
         replication.sendHeartbeat(serverId);
@@ -125,22 +139,25 @@ final class LeaderQuiescence {
     }
   }
 
-  /** Handles a response in this term. It counts as a sign of life, but confirms no reads. */
-  void handleResponse(int fromServerId, QuiesceResponse response) {
+  /**
+   * Handles a response in this term. It counts as a sign of life, but confirms no reads. Returns
+   * whether the leader has to wake.
+   */
+  boolean handleResponse(int fromServerId, QuiesceResponse response) {
     if (!asked || response.correlation() < roundCorrelation) {
-      return;
+      return false;
     }
     replication.heard(fromServerId);
     if (!response.accepted()) {
       // It may lack the commit index, which only heartbeats carry: send some first.
-      wake();
-      return;
+      return true;
     }
     quiescentFollowers.add(fromServerId);
     boolean all =
         replication.serverIds().stream()
             .allMatch(id -> isUnreachable(id) || quiescentFollowers.contains(id));
-    quiescent = all && canQuiesce();
+    quiescent = quiescent || (all && canQuiesce());
+    return false;
   }
 
   /** Leadership has ended: wakes all followers that may be quiescent. */

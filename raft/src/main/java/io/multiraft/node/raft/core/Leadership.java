@@ -339,11 +339,16 @@ final class Leadership {
       if (quiescence.canQuiesce() && !transfer.isDesired()) {
         quiescence.askFollowers();
       } else {
+        quiescence.endRound();
         replication.sendDueHeartbeats();
       }
     }
     heartbeatDue = false;
     replication.sendEntries(!expectsNextProposalSoon());
+    if (reads.isEmpty() && replication.appendsReplaceHeartbeats()) {
+      nextHeartbeatNanos =
+          state.nowNanos() + config.heartbeatNanos(); // spares busy groups the tick
+    }
     transfer.flush();
   }
 
@@ -359,8 +364,9 @@ final class Leadership {
    * saves a message and a response for each command.
    */
   private boolean expectsNextProposalSoon() {
-    return !state.isDue(
-        previousProposalNanos + FREQUENT_PROPOSAL_HEARTBEATS * config.heartbeatNanos());
+    long soonNanos = FREQUENT_PROPOSAL_HEARTBEATS * config.heartbeatNanos();
+    return lastProposalNanos - previousProposalNanos < soonNanos
+        && !state.isDue(lastProposalNanos + soonNanos);
   }
 
   private void answerReads() {

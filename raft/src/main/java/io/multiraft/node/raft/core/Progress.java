@@ -38,6 +38,7 @@ final class Progress {
   private long nextIndex;
   private long inFlightBytes;
   private int inFlightMessages;
+  private long entriesSentNanos;
   private long heardNanos;
   private long presumedAliveNanos;
   private long ackedCorrelation = Long.MIN_VALUE;
@@ -69,6 +70,7 @@ final class Progress {
     this.presumedAliveNanos = nowNanos;
     this.pausedUntilNanos = nowNanos;
     this.ackedSentNanos = nowNanos - NEVER_NANOS;
+    this.entriesSentNanos = nowNanos - NEVER_NANOS;
   }
 
   int serverId() {
@@ -90,6 +92,11 @@ final class Progress {
   /** Returns the index of the next entry to send. */
   long nextIndex() {
     return nextIndex;
+  }
+
+  /** Returns when the last request with entries, or probe, was sent. */
+  long entriesSentNanos() {
+    return entriesSentNanos;
   }
 
   /** Returns when the follower last answered. */
@@ -225,6 +232,7 @@ final class Progress {
   void sentEntries(
       long correlation, long prevIndex, long lastIndex, long bytes, long commitIndex, long now) {
     sent(correlation, prevIndex, lastIndex, bytes, now);
+    entriesSentNanos = now;
     inFlightMessages++;
     inFlightBytes += bytes;
     announcedCommitIndex = Math.max(announcedCommitIndex, Math.min(commitIndex, lastIndex));

@@ -402,8 +402,10 @@ final class Raft {
 
   private void handleQuiesceResponse(int fromServerId, QuiesceResponse response) {
     roles.adoptTerm(response.term());
-    if (leadership() != null && response.term() == state.term()) {
-      leadership().quiescence().handleResponse(fromServerId, response);
+    if (leadership() != null
+        && response.term() == state.term()
+        && leadership().quiescence().handleResponse(fromServerId, response)) {
+      leadership().wake();
     }
   }
 

@@ -95,6 +95,15 @@ public record RaftConfig(
   }
 
   /**
+   * Returns for how long an append or a quiesce request replaces heartbeats: until the group may
+   * quiesce, but so that the next heartbeat leaves within half an election timeout. Without
+   * quiescence it is 0, since no heartbeats of nodes show that the leader is alive.
+   */
+  long heartbeatPauseNanos() {
+    return Math.min(quiesceAfterNanos, electionTimeoutNanos / 2 - heartbeatNanos);
+  }
+
+  /**
    * Returns the duration of a lease, which starts when a request was sent that a quorum has
    * answered. Voters wait for an election timeout T by their own clocks. With clocks that run at 1
    * - d to 1 + d times the real speed, the lease must be shorter than T(1 - d)/(1 + d).

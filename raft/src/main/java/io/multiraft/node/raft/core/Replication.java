@@ -229,13 +229,48 @@ final class Replication {
     peers.forEach(this::sendHeartbeat);
   }
 
-  /** Sends a heartbeat to every follower that has not answered lately. */
+  /** Sends a heartbeat to every follower that has neither answered nor got entries lately. */
   void sendDueHeartbeats() {
     for (Progress peer : peers) {
-      if (state.isDue(peer.heardNanos() + config.heartbeatNanos() / 2)) {
+      if (state.isDue(peer.heardNanos() + config.heartbeatNanos() / 2)
+          && !appendsReplaceHeartbeat(peer)) {
         sendHeartbeat(peer);
       }
     }
+  }
+
+  /** Whether there are followers, and none needs a heartbeat because all got entries lately. */
+  boolean appendsReplaceHeartbeats() {
+    for (int i = 0; i < peers.size(); i++) {
+      if (!appendsReplaceHeartbeat(peers.get(i))) {
+        return false;
+      }
+    }
+    return !peers.isEmpty();
+  }
+
+  /**
+   * Otherwise a write would cost more messages the longer it takes, and overload would feed itself.
+   * NuRaft servers have election timeouts of their own.
+   */
+  private boolean appendsReplaceHeartbeat(Progress peer) {
+    long pauseNanos = config.heartbeatPauseNanos();
+    if (!peer.isStreaming()
+        || peer.isRemoved()
+        || state.isDue(peer.aliveNanos() + pauseNanos)
+        || state.membership().hasNuRaftServer()) {
+      return false;
+    }
+    return getsNewEntriesNow(peer)
+        || (!state.isDue(peer.entriesSentNanos() + pauseNanos)
+            && !peer.lacksCommit(state.commitIndex()));
+  }
+
+  /** Committed entries do not count, since they may have to wait for room to catch up. */
+  private boolean getsNewEntriesNow(Progress peer) {
+    return peer.nextIndex() > state.commitIndex()
+        && peer.nextIndex() <= state.log().lastIndex()
+        && peer.canSendEntries(config, state.nowNanos());
   }
 
   /**

@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a group rests and what wakes it; the transcripts are the specification. */
 class QuiescenceTranscriptTest {
@@ -35,6 +37,15 @@ class QuiescenceTranscriptTest {
     return s.fresh();
   }
 
+  /** Three members led by 1, whose first quiesce requests are on their way. */
+  private static Scenario asked() {
+    Scenario s = ofThree();
+    s.elect(1);
+    s.pass(IDLE);
+    s.timeout(1);
+    return s.fresh();
+  }
+
   @Test
   void idleGroupQuiesces() {
     Scenario s = ofThree();
@@ -50,10 +61,6 @@ class QuiescenceTranscriptTest {
     s.expect(
         """
         # not yet
-        1 -> 2 heartbeat behind 2/1, term 1, commit 2
-        1 -> 3 heartbeat behind 2/1, term 1, commit 2
-        2 -> 1 have 2, term 1
-        3 -> 1 have 2, term 1
         # now
         1 -> 2 rest? behind 2/1, term 1, commit 2
         1 -> 3 rest? behind 2/1, term 1, commit 2
@@ -63,6 +70,58 @@ class QuiescenceTranscriptTest {
         3 -> 1 rest
         1 rests
         """);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void quiescesWhenRoundTripTakesSeveralHeartbeats(int heartbeats) {
+    Scenario s = asked();
+    s.deliver(1, 2);
+    s.deliver(1, 3);
+    IntStream.range(0, heartbeats).forEach(i -> s.timeout(1));
+    s.deliver(2, 1);
+    s.deliver(3, 1);
+    assertThat(s.core(1).isQuiescent()).isTrue();
+    s.exchange(1, 2);
+    assertThat(s.core(1).isQuiescent()).as("after the answer to a repeated request").isTrue();
+  }
+
+  @Test
+  void lostQuiesceRequestIsRepeatedAfterAPause() {
+    Scenario s = asked();
+    s.loseAll();
+    s.fresh();
+    s.heartbeat(1);
+    s.heartbeat(1);
+    s.expect("");
+    s.heartbeat(1);
+    assertThat(s.core(1).isQuiescent()).isTrue();
+  }
+
+  @Test
+  void lateRefusalWakesLeaderAndFollowers() {
+    Scenario s = resting();
+    s.pass(IDLE);
+    s.wake(2);
+    s.inject(2, 1, new RaftMessage.QuiesceResponse(Long.MAX_VALUE, 1, false, 3));
+    s.deliverAll();
+    assertThat(IntStream.rangeClosed(1, 3)).noneMatch(id -> s.core(id).isQuiescent());
+  }
+
+  @Test
+  void heartbeatInvalidatesEarlierQuiesceResponses() {
+    Scenario s = asked();
+    s.exchange(1, 2);
+    s.loseTo(3);
+    s.connectionLost(1, 3);
+    s.heartbeat(1);
+    assertThat(s.core(2).isQuiescent()).isFalse();
+    s.pass(IDLE);
+    s.timeout(1);
+    s.exchange(1, 3);
+    assertThat(s.core(1).isQuiescent()).isFalse();
+    s.exchange(1, 2);
+    assertThat(s.core(1).isQuiescent()).isTrue();
   }
 
   @Test
@@ -90,15 +149,11 @@ class QuiescenceTranscriptTest {
     s.expect(
         """
         1 proposed 1: Appended[firstIndex=3, term=1]
-        1 -> 2 heartbeat behind 2/1, term 1, commit 2
-        1 -> 3 heartbeat behind 2/1, term 1, commit 2
         1 -> 2 append 3/1 behind 2/1, term 1, commit 2
         1 -> 3 append 3/1 behind 2/1, term 1, commit 2
         2 wakes
-        2 -> 1 have 2, term 1
-        3 wakes
-        3 -> 1 have 2, term 1
         2 -> 1 have 3, term 1
+        3 wakes
         3 -> 1 have 3, term 1
         1 -> 2 heartbeat behind 3/1, term 1, commit 3
         1 commits 3
