@@ -39,8 +39,8 @@ public final class DeadlineTimer {
   }
 
   /** A step has come. Does nothing if the timer was stopped or has moved to another one. */
-  void fire(long stepNanos, long nowNanos) {
-    if (!set || queuedNanos != stepNanos) {
+  void fire(long atNanos, long nowNanos) {
+    if (!set || queuedNanos != atNanos) {
       return;
     }
     if (deadlineNanos - nowNanos > 0) {

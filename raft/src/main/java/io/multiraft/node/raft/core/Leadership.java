@@ -345,9 +345,9 @@ final class Leadership {
     }
     heartbeatDue = false;
     replication.sendEntries(!expectsNextProposalSoon());
-    if (reads.isEmpty() && replication.appendsReplaceHeartbeats()) {
-      nextHeartbeatNanos =
-          state.nowNanos() + config.heartbeatNanos(); // spares busy groups the tick
+    if (reads.isEmpty() && replication.appendsReplaceAllHeartbeats()) {
+      // The tick would send nothing.
+      nextHeartbeatNanos = state.nowNanos() + config.heartbeatNanos();
     }
     transfer.flush();
   }

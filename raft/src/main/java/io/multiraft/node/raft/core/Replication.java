@@ -240,7 +240,7 @@ final class Replication {
   }
 
   /** Whether there are followers, and none needs a heartbeat because all got entries lately. */
-  boolean appendsReplaceHeartbeats() {
+  boolean appendsReplaceAllHeartbeats() {
     for (int i = 0; i < peers.size(); i++) {
       if (!appendsReplaceHeartbeat(peers.get(i))) {
         return false;
@@ -250,8 +250,9 @@ final class Replication {
   }
 
   /**
-   * Otherwise a write would cost more messages the longer it takes, and overload would feed itself.
-   * NuRaft servers have election timeouts of their own.
+   * Whether this follower can do without a heartbeat. If it always got one, a write would cost more
+   * messages the longer it takes, and overload would feed itself. NuRaft servers have election
+   * timeouts of their own.
    */
   private boolean appendsReplaceHeartbeat(Progress peer) {
     long pauseNanos = config.heartbeatPauseNanos();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,11 +40,31 @@ class DeadlineTimerTest {
         deadlines.put(id, now + random.nextInt(10 * STEP_NANOS));
         timers.get(id).set(deadlines.get(id));
       }
-      now++;
-      channel.advanceTimeBy(1, TimeUnit.NANOSECONDS);
-      channel.runPendingTasks();
+      pass(channel, 1);
       checkFired();
     }
+  }
+
+  /** Otherwise a timer would be in the queue once more for each time that it was set earlier. */
+  @Test
+  void doesNotMoveOnFromAStepThatItHasLeft() {
+    EmbeddedChannel channel = new EmbeddedChannel();
+    channel.freezeTime();
+    DeadlineTimer timer = timers(new TimerQueue(channel.eventLoop(), () -> now, STEP_NANOS)).get(0);
+    timer.set(10);
+    timer.stop();
+    timer.set(20);
+    timer.set(90);
+    pass(channel, 10);
+    timer.stop();
+    pass(channel, 10);
+    assertThat(channel.runScheduledPendingTasks()).as("time until the next step").isEqualTo(-1);
+  }
+
+  private void pass(EmbeddedChannel channel, long nanos) {
+    now += nanos;
+    channel.advanceTimeBy(nanos, TimeUnit.NANOSECONDS);
+    channel.runPendingTasks();
   }
 
   private List<DeadlineTimer> timers(TimerQueue queue) {

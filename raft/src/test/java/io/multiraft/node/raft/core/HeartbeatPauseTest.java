@@ -2,6 +2,7 @@ package io.multiraft.node.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.ServerConfig;
 import java.time.Duration;
 import java.util.List;
@@ -115,6 +116,54 @@ class HeartbeatPauseTest {
     s.tick(1);
     s.deliverAll();
     assertThat(s.core(2).commitIndex()).isEqualTo(3);
+  }
+
+  @Test
+  void entriesBeyondTheWindowReplaceNoHeartbeat() {
+    Scenario s = elected();
+    s.slowDisk(2);
+    for (int i = 0; i <= RaftLimits.DEFAULT.maxInFlightMessages(); i++) {
+      s.propose(1, 1);
+    }
+    s.pass(IDLE);
+    s.heartbeat(1);
+    s.fresh();
+    s.timeout(1);
+    s.expect(HEARTBEAT + "\n");
+  }
+
+  @Test
+  void entriesThatWaitForRoomToCatchUpReplaceNoHeartbeat() {
+    Scenario s = elected(IDLE, Scenario.server(2, 1, true));
+    s.core(1).limitCatchUp(serverId -> 0);
+    for (int i = 0; i < 2 * RaftLimits.DEFAULT.maxInFlightMessages(); i++) {
+      s.propose(1, 1);
+    }
+    s.pass(IDLE);
+    s.deliverAll();
+    s.fresh();
+    s.pass(Scenario.HEARTBEAT);
+    s.tick(1);
+    s.expect("1 -> 2 heartbeat behind 65/1, term 1, commit 129\n");
+  }
+
+  @Test
+  void noPauseForRemovedMember() {
+    Scenario s = elected(IDLE, Scenario.server(2, 1, true));
+    s.change(1, new MembershipChange.Remove(2));
+    s.fresh();
+    s.timeout(1);
+    s.expect("1 -> 2 heartbeat behind 1/1, term 1, commit 2\n");
+  }
+
+  @Test
+  void soleMemberDoesNotPostponeTheTick() {
+    Scenario s = Scenario.of(1);
+    s.elect(1);
+    long deadline = s.core(1).nextDeadlineNanos();
+    s.pass(Duration.ofNanos(7));
+    s.propose(1, 1);
+    assertThat(s.core(1).nextDeadlineNanos()).isEqualTo(deadline);
   }
 
   @Test
