@@ -49,9 +49,8 @@ class EtcdctlTlsIT {
     List<String> all =
         new ArrayList<>(
             List.of(
-                "--endpoints=https://127.0.0.1:" + cluster.address(1).getPort(),
-                "--cacert=" + ca,
-                "--command-timeout=30s"));
+                "--endpoints=https://127.0.0.1:" + cluster.address(1).getPort(), "--cacert=" + ca));
+    all.addAll(Binaries.ETCDCTL_TIMEOUTS);
     if (own != null) {
       Path chain = Files.writeString(directory.resolve("crt"), own.getCertificatePathPEM());
       Path key = Files.writeString(directory.resolve("key"), own.getPrivateKeyPEM());

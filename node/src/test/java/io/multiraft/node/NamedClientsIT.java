@@ -119,8 +119,8 @@ class NamedClientsIT {
                 "--endpoints=https://127.0.0.1:" + cluster.address(node).getPort(),
                 "--cacert=" + ca,
                 "--cert=" + chain,
-                "--key=" + key,
-                "--command-timeout=30s"));
+                "--key=" + key));
+    all.addAll(Binaries.ETCDCTL_TIMEOUTS);
     all.addAll(List.of(arguments));
     return all;
   }

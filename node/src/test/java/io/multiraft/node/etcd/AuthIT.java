@@ -39,7 +39,7 @@ class AuthIT {
   private String run(int server, String command) throws Exception {
     List<String> arguments = new ArrayList<>();
     arguments.add("--endpoints=127.0.0.1:" + server);
-    arguments.add("--command-timeout=60s"); // the machine may be busy
+    arguments.addAll(Binaries.ETCDCTL_TIMEOUTS);
     arguments.addAll(List.of(command.split(" ")));
     Binaries.Output output = Binaries.run(etcdctl, arguments.toArray(String[]::new));
     String text =

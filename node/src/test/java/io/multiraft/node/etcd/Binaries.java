@@ -16,6 +16,13 @@ public final class Binaries {
   /** A program's output and exit code. */
   public record Output(int exitCode, String text) {}
 
+  /**
+   * Options for etcdctl on a busy machine. It logs in within its dial timeout, by default 2 s, and
+   * bcrypt alone can take that long while other tests run.
+   */
+  public static final List<String> ETCDCTL_TIMEOUTS =
+      List.of("--dial-timeout=60s", "--command-timeout=60s");
+
   private Binaries() {}
 
   /** Returns the program's path, or skips the test with a warning. */

@@ -49,7 +49,7 @@ class EtcdctlIT {
   private List<String> connected(String... arguments) {
     List<String> all = new ArrayList<>();
     all.add("--endpoints=127.0.0.1:" + port.port());
-    all.add("--command-timeout=60s"); // the machine may be busy
+    all.addAll(Binaries.ETCDCTL_TIMEOUTS);
     all.addAll(List.of(arguments));
     return all;
   }

@@ -57,8 +57,8 @@ class NoSpaceIT {
 
   /** Removes addresses, member ids and times. */
   private String run(int port, String... arguments) throws Exception {
-    List<String> all =
-        new ArrayList<>(List.of("--endpoints=127.0.0.1:" + port, "--command-timeout=60s"));
+    List<String> all = new ArrayList<>(List.of("--endpoints=127.0.0.1:" + port));
+    all.addAll(Binaries.ETCDCTL_TIMEOUTS);
     all.addAll(List.of(arguments));
     return Binaries.run(etcdctl, all.toArray(String[]::new))
         .text()
