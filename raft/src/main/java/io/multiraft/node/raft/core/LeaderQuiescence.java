@@ -95,7 +95,7 @@ final class LeaderQuiescence {
   }
 
   /** Neither the node nor the member has answered for an election timeout. */
-  private boolean isUnreachable(int serverId) {
+  boolean isUnreachable(int serverId) {
     return unreachable.contains(serverId) && !replication.isLive(serverId);
   }
 

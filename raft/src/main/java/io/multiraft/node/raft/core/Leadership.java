@@ -292,7 +292,7 @@ final class Leadership {
     if (state.isDue(nextHeartbeatNanos)) {
       heartbeatDue = true;
       nextHeartbeatNanos = state.nowNanos() + config.heartbeatNanos();
-      replication.expire();
+      replication.expire(quiescence::isUnreachable);
     }
     transfer.tick();
     if (state.isDue(quorumDeadlineNanos)) {

@@ -396,6 +396,30 @@ final class Progress {
     return removed && correlation >= removalCorrelation && coveredIndex >= removalIndex;
   }
 
+  /**
+   * Whether entries are unanswered although the follower has answered a request that was sent at
+   * least {@code gapNanos} after them. Unlike a timeout, this does not depend on how long responses
+   * take (as RFC 8985 for TCP).
+   */
+  boolean hasSkippedEntries(long gapNanos) {
+    for (int i = 0; i < inFlight.size(); i++) {
+      if (!isHeartbeat(i)) {
+        return ackedSentNanos - inFlight.get(i, SENT_NANOS) >= gapNanos;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a heartbeat that was sent after this time is unanswered. */
+  boolean hasHeartbeatInFlight(long afterNanos) {
+    for (int i = inFlight.size() - 1; i >= 0; i--) {
+      if (isHeartbeat(i)) {
+        return inFlight.get(i, SENT_NANOS) - afterNanos > 0;
+      }
+    }
+    return false;
+  }
+
   /** Expires requests older than {@code maxAgeNanos}. */
   void expire(long now, long maxAgeNanos) {
     boolean entriesLost = false;

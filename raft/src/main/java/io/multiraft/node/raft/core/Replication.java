@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 
 /** Replicates the leader's log and tracks the progress of each follower. */
@@ -103,6 +104,10 @@ final class Replication {
         peers.remove(peer);
       }
     }
+    // Heartbeats overtake entries and need no sync, but not by this much.
+    if (peer.hasSkippedEntries(config.electionTimeoutNanos() / 2)) {
+      peer.probeAgain();
+    }
   }
 
   /**
@@ -185,11 +190,19 @@ final class Replication {
     }
   }
 
-  /** Expires unanswered requests and forgets removed members after their time. */
-  void expire() {
+  /**
+   * Expires unanswered requests and forgets removed members after their time. A follower whose node
+   * answers gets as much time as in elections: it may be busy, and repeated entries would keep it
+   * so.
+   */
+  void expire(IntPredicate isUnreachable) {
+    long timeoutNanos = config.electionTimeoutNanos();
     for (Iterator<Progress> all = peers.iterator(); all.hasNext(); ) {
       Progress peer = all.next();
-      peer.expire(state.nowNanos(), config.electionTimeoutNanos() / 2);
+      boolean patient =
+          !state.membership().hasNuRaftServer() && !isUnreachable.test(peer.serverId());
+      peer.expire(
+          state.nowNanos(), patient ? Election.PATIENCE_TIMEOUTS * timeoutNanos : timeoutNanos / 2);
       if (peer.isRemoved() && state.isDue(peer.removalNoticeDeadlineNanos())) {
         all.remove();
       }
@@ -233,10 +246,18 @@ final class Replication {
   void sendDueHeartbeats() {
     for (Progress peer : peers) {
       if (state.isDue(peer.heardNanos() + config.heartbeatNanos() / 2)
-          && !appendsReplaceHeartbeat(peer)) {
+          && !appendsReplaceHeartbeat(peer)
+          && !awaitsHeartbeatResponse(peer)) {
         sendHeartbeat(peer);
       }
     }
+  }
+
+  /** Whether another heartbeat would only queue behind the last one. */
+  private boolean awaitsHeartbeatResponse(Progress peer) {
+    return peer.hasHeartbeatInFlight(state.nowNanos() - config.heartbeatPauseNanos())
+        && !peer.lacksCommit(state.commitIndex())
+        && !state.membership().hasNuRaftServer();
   }
 
   /** Whether there are followers, and none needs a heartbeat because all got entries lately. */
@@ -367,7 +388,7 @@ final class Replication {
    * @param sentBytes room that requests of this round will take
    */
   private boolean takesEntries(Progress peer, long sentBytes) {
-    if (!peer.isStreaming() && !isLive(peer.serverId())) {
+    if ((!peer.isStreaming() || peer.hasEntriesInFlight()) && !isLive(peer.serverId())) {
       return false;
     }
     if (peer.nextIndex() > state.commitIndex()) {

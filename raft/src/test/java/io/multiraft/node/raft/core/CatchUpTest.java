@@ -23,6 +23,7 @@ class CatchUpTest {
   private void leaveThreeBehind() {
     s.elect(1);
     s.isolate(3);
+    s.nodeAnswers(1, 3, false);
     s.propose(1, 20);
     for (int i = 0; i < 11; i++) {
       s.heartbeat(1);

@@ -56,15 +56,44 @@ class HeartbeatPauseTest {
 
   @Test
   void noPauseWithNuRaftServer() {
-    assertThat(intervalsUntilHeartbeat(elected(IDLE, ServerConfig.voter(2, "host:2", "")))).isOne();
+    Scenario s = elected(IDLE, ServerConfig.voter(2, "host:2", ""));
+
+    assertThat(intervalsUntilHeartbeat(s)).isOne();
+    assertThat(intervalsUntilHeartbeat(s)).isOne();
   }
 
   @Test
   void noPauseAfterLostConnection() {
     Scenario s = elected();
+    s.propose(1, 1);
+    s.propose(1, 1);
+    s.loseAll();
     s.connectionLost(1, 2);
     s.fresh();
+
     assertThat(intervalsUntilHeartbeat(s)).isOne();
+  }
+
+  @Test
+  void unansweredHeartbeatIsRepeatedAfterThePause() {
+    Scenario s = elected();
+    intervalsUntilHeartbeat(s);
+
+    assertThat(intervalsUntilHeartbeat(s)).isEqualTo(3);
+  }
+
+  @Test
+  void unansweredHeartbeatDoesNotDelayTheCommitIndex() {
+    Scenario s = elected(Duration.ofHours(1), Scenario.voter(2));
+    s.propose(1, 1);
+    s.deliver(1, 2);
+    intervalsUntilHeartbeat(s);
+    s.deliver(2, 1);
+    s.fresh();
+
+    s.timeout(1);
+
+    s.expect("1 -> 2 heartbeat behind 2/1, term 1, commit 2\n");
   }
 
   @Test
