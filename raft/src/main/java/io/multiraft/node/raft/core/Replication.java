@@ -192,8 +192,7 @@ final class Replication {
 
   /**
    * Expires unanswered requests and forgets removed members after their time. A follower whose node
-   * answers gets as much time as in elections: it may be busy, and repeated entries would keep it
-   * so.
+   * answers gets as much time as in elections: it may be busy, and repeated entries add to that.
    */
   void expire(IntPredicate isUnreachable) {
     long timeoutNanos = config.electionTimeoutNanos();
