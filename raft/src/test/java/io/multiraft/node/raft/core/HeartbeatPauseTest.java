@@ -80,6 +80,7 @@ class HeartbeatPauseTest {
     intervalsUntilHeartbeat(s);
 
     assertThat(intervalsUntilHeartbeat(s)).isEqualTo(3);
+    assertThat(intervalsUntilHeartbeat(s)).isEqualTo(3);
   }
 
   @Test

@@ -123,6 +123,58 @@ class LateResponseTest {
     assertThat(s.core(1).commitIndex()).isEqualTo(3);
   }
 
+  @Test
+  void streamContinuesAfterPauseOfIdleLeader() {
+    Scenario s = elected(2);
+    s.pass(Scenario.ELECTION);
+
+    s.propose(1, 1);
+
+    assertThat(s.takes(APPEND)).isTrue();
+  }
+
+  @Test
+  void unansweredEntriesExpireAfterSixteenElectionTimeouts() {
+    Scenario s = elected(3);
+    s.isolate(2);
+    s.propose(1, 1);
+    for (long i = Scenario.ELECTION.multipliedBy(16).dividedBy(Scenario.HEARTBEAT); i > 1; i--) {
+      s.heartbeat(1);
+    }
+    assertThat(s.core(1).peers().get(0).nextIndex()).isEqualTo(3);
+
+    s.heartbeat(1);
+
+    assertThat(s.core(1).peers().get(0).nextIndex()).isEqualTo(2);
+  }
+
+  @Test
+  void onlyTheLatestHeartbeatsAreRemembered() {
+    Progress follower = new Progress(2, 1, 1, 0);
+    int maxHeartbeats = 2;
+    for (int correlation = 1; correlation <= 3; correlation++) {
+      follower.sentHeartbeat(correlation, 0, 0, maxHeartbeats);
+    }
+
+    follower.accepted(1, 0, 10);
+    assertThat(follower.heardNanos()).isZero();
+
+    follower.accepted(2, 0, 10);
+    assertThat(follower.heardNanos()).isEqualTo(10);
+  }
+
+  @Test
+  void lostHeartbeatShowsNoLossOfEntries() {
+    Progress follower = new Progress(2, 1, 1, 0);
+    long gapNanos = 50;
+    follower.sentHeartbeat(1, 0, 0, 2);
+    follower.sentHeartbeat(2, 0, gapNanos, 2);
+
+    follower.rejected(2, 0, gapNanos);
+
+    assertThat(follower.hasSkippedEntries(gapNanos)).isFalse();
+  }
+
   /** Heartbeats overtake entries, and need no sync. */
   @Test
   void lateResponseToTheNextHeartbeatShowsNoLoss() {
