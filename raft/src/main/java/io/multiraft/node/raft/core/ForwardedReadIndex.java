@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /**
  * Reads of a follower that wait for a read index from the leader or, if that is a NuRaft server,
  * from a majority. One request serves many reads: those that arrive while it is unanswered share
- * the next one.
+ * the next one. A response also serves the reads of earlier requests, which may be late or lost.
  */
 final class ForwardedReadIndex {
   private record Asked(int serverId, long term, List<Long> readIds, long sentNanos) {}
@@ -46,15 +46,17 @@ final class ForwardedReadIndex {
     }
   }
 
-  /** Requests a read index for all new reads, if there is a leader. */
+  /**
+   * Requests a read index for all new reads, or again for unanswered ones, if there is a leader.
+   */
   void flush() {
     checkQuorumQuery();
-    if (waiting == 0 || gathered.isEmpty()) {
+    if (waiting == 0 || (gathered.isEmpty() && !isForLeader(asked.get(latest)))) {
       return;
     }
     int leader = state.leaderServerId();
     boolean hasNuRaftLeader = state.membership().isNuRaftServer(leader);
-    if (hasNuRaftLeader ? quorumQuery != null : isAsking(leader)) {
+    if (hasNuRaftLeader ? quorumQuery != null : isAsking()) {
       return;
     }
     List<Long> readIds = gathered;
@@ -73,34 +75,59 @@ final class ForwardedReadIndex {
   }
 
   /** Whether the leader still has to answer the latest request. It may be lost, so not for long. */
-  private boolean isAsking(int leader) {
+  private boolean isAsking() {
     Asked last = asked.get(latest);
-    return last != null
-        && last.serverId == leader
-        && last.term == state.term()
-        && !state.isDue(nextRequestNanos(last));
+    return isForLeader(last) && !state.isDue(nextRequestNanos(last));
+  }
+
+  /** Whether this request, which may be null, went to the current leader in the current term. */
+  private boolean isForLeader(Asked request) {
+    return request != null
+        && request.serverId == state.leaderServerId()
+        && request.term == state.term()
+        && !state.membership().isNuRaftServer(request.serverId);
   }
 
   private long nextRequestNanos(Asked last) {
-    return last.sentNanos + state.config().heartbeatNanos();
+    RaftConfig config = state.config();
+    return last.sentNanos
+        + (gathered.isEmpty() ? config.electionTimeoutNanos() : config.heartbeatNanos());
   }
 
+  /** A leader that is still followed may only be slow, or far away. */
   private long deadlineNanos(Asked request) {
-    return request.sentNanos + state.config().electionTimeoutNanos();
+    int timeouts = isForLeader(request) ? Election.PATIENCE_TIMEOUTS : 1;
+    return request.sentNanos + timeouts * state.config().electionTimeoutNanos();
   }
 
-  /** Handles the response of the server that was asked, even if it no longer leads. */
+  /**
+   * Handles the response of the server that was asked, even if it no longer leads. The reads of
+   * earlier requests began before this one was sent, so its read index holds for them too.
+   */
   void handleResponse(int fromServerId, ReadIndexResponse response) {
     Asked answered = asked.get(response.correlation());
     if (answered == null || answered.serverId != fromServerId) {
       return;
     }
-    asked.remove(response.correlation());
-    if (!response.accepted()) {
-      fail(answered.readIds);
-      return;
+    Iterator<Asked> oldestFirst = asked.values().iterator();
+    while (asked.containsKey(response.correlation())) {
+      List<Long> readIds = oldestFirst.next().readIds;
+      oldestFirst.remove();
+      if (response.accepted()) {
+        confirm(readIds, response.readIndex());
+      } else {
+        fail(readIds);
+      }
     }
-    confirm(answered.readIds, response.readIndex());
+    forgetUnneededRequests();
+  }
+
+  /** Repeated requests have no reads of their own. */
+  private void forgetUnneededRequests() {
+    if (!asked.isEmpty()
+        && asked.values().stream().allMatch(request -> request.readIds.isEmpty())) {
+      asked.clear();
+    }
   }
 
   /** Handles a response to an append request, which may be part of a quorum query. */
@@ -145,10 +172,10 @@ final class ForwardedReadIndex {
       return quorumQuery.deadlineNanos();
     }
     Asked last = asked.get(latest);
-    long first =
-        gathered.isEmpty() || last == null
-            ? deadlineNanos(asked.values().iterator().next())
-            : nextRequestNanos(last);
+    long first = deadlineNanos(asked.values().iterator().next());
+    if (isForLeader(last) && nextRequestNanos(last) - first < 0) {
+      first = nextRequestNanos(last);
+    }
     return quorumQuery != null && quorumQuery.deadlineNanos() - first < 0
         ? quorumQuery.deadlineNanos()
         : first;
@@ -162,6 +189,7 @@ final class ForwardedReadIndex {
         fail(next.readIds);
       }
     }
+    forgetUnneededRequests();
   }
 
   private void confirm(List<Long> readIds, long readIndex) {

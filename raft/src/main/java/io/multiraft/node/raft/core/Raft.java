@@ -164,7 +164,6 @@ final class Raft {
     if (isQuiescent()) {
       return;
     }
-    forwardedReads.expire();
     if (leadership() != null) {
       if (!leadership().tick()) {
         roles.stepDown(StepDownReason.QUORUM_LOST);
@@ -173,6 +172,7 @@ final class Raft {
         && !(leaderNodeLives && election.extendLeaderTimeout())) {
       roles.electionTimeout();
     }
+    forwardedReads.expire(); // last: the leader may have been given up
   }
 
   long nextDeadlineNanos() {

@@ -221,6 +221,7 @@ class ReadIndexTranscriptTest {
         # a heartbeat interval later
         2 -> 1 read index?
         1 -> 2 read index 1
+        2: Confirmed[readId=1, readIndex=1]
         2: Confirmed[readId=2, readIndex=1]
         """);
   }

@@ -147,6 +147,12 @@ final class Scenario {
     with(id, core -> core.tick(false, nowNanos));
   }
 
+  void tickIfDue(int id) {
+    if (core(id).nextDeadlineNanos() <= nowNanos) {
+      tick(id);
+    }
+  }
+
   /** The member's timer goes off while its leader's node is heard of. */
   void timeoutUnderALivingNode(int id) {
     nowNanos = Math.max(nowNanos, core(id).nextDeadlineNanos());
