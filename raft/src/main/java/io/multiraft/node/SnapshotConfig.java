@@ -13,8 +13,8 @@ package io.multiraft.node;
  * @param maxSentAtOnce snapshots that a node sends at a time; others are retried later
  * @param maxReceivedAtOnce snapshots that a node receives at a time; other senders retry later
  * @param distanceGrows whether a group with a large state takes its next snapshot later: when its
- *     log has also grown by a quarter of the last snapshot's size. Otherwise it may do little else
- *     than write snapshots. No effect with a {@link LogStorage}, whose entries are in memory
+ *     log has also grown by the last snapshot's size. Otherwise it may do little else than write
+ *     snapshots. No effect with a {@link LogStorage}, whose entries are in memory
  */
 public record SnapshotConfig(
     int distanceEntries,

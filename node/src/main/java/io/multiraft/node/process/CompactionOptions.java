@@ -15,8 +15,8 @@ final class CompactionOptions {
       defaultValue = "${env:MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES}",
       description =
           "Entries after which a group takes a snapshot; default 20000. Without this option and"
-              + " --snapshot-distance-bytes, a large group waits until its log has also grown by a"
-              + " quarter of its last snapshot's size."
+              + " --snapshot-distance-bytes, a large group waits until its log has also grown by"
+              + " its last snapshot's size."
               + " [MULTIRAFT_SNAPSHOT_DISTANCE_ENTRIES]")
   private Integer snapshotDistanceEntries;
 

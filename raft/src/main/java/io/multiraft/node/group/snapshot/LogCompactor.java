@@ -22,6 +22,9 @@ final class LogCompactor {
   /** The same limit for a log held in memory. */
   private static final int MAX_KEPT_DISTANCES_IN_MEMORY = 2;
 
+  /** The same limit in distances that have grown to the size of a snapshot. */
+  private static final int MAX_KEPT_GROWN_DISTANCES = 2;
+
   private static final String DISTANCE_ADVICE = "raise the snapshot distance to keep more entries";
   private static final String FULL_LOG_ADVICE =
       "the node's log has reached its bound; raise maxLogBytes (--max-log-bytes), enlarge a disk"
@@ -111,7 +114,8 @@ final class LogCompactor {
                 (double) distances * config.distanceEntries(),
                 (double) distances * config.distanceBytes(),
                 meanBytes),
-            distances * SnapshotDistance.minEntries(config, meanBytes, snapshotBytes));
+            MAX_KEPT_GROWN_DISTANCES
+                * SnapshotDistance.minEntries(config, meanBytes, snapshotBytes));
     long keptIndex = Math.max(log.firstIndex(), newest.index() + 1 - tail);
     long oldestIndex = Math.max(log.firstIndex(), newest.index() + 1 - most);
     return laggingFollowers.firstNeededIndex(keptIndex, oldestIndex);

@@ -8,9 +8,6 @@ import io.multiraft.node.SnapshotConfig;
  * section 5.1.3).
  */
 final class SnapshotDistance {
-  /** A growing distance allows this many bytes of snapshots for each byte of log. */
-  private static final int SNAPSHOT_BYTES_PER_LOG_BYTE = 4;
-
   /** Counted for each entry, since small ones also take memory, and time at the next start. */
   private static final int ENTRY_OVERHEAD_BYTES = 256;
 
@@ -41,7 +38,8 @@ final class SnapshotDistance {
         ((double) minLogBytes(config, snapshotBytes) / (commandBytes + ENTRY_OVERHEAD_BYTES));
   }
 
+  /** With a growing distance, snapshots write about as much as the log. */
   private static long minLogBytes(SnapshotConfig config, long snapshotBytes) {
-    return config.distanceGrows() ? snapshotBytes / SNAPSHOT_BYTES_PER_LOG_BYTE : 0;
+    return config.distanceGrows() ? snapshotBytes : 0;
   }
 }

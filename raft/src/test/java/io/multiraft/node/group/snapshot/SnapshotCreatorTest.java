@@ -193,10 +193,10 @@ class SnapshotCreatorTest {
     assertThat(done).isCompletedWithValue(4L);
   }
 
-  /** Each entry counts as 257 bytes, and a quarter of the first snapshot is 997 times that. */
+  /** Each entry counts as 257 bytes, and the first snapshot is 997 times that. */
   @Test
   void largeSnapshotDelaysTheNextOne() {
-    writing = out -> out.write(new byte[1_024_000]);
+    writing = out -> out.write(new byte[256_000]);
     commit(100);
     settle();
     assertThat(saved.index()).isEqualTo(100);
@@ -218,7 +218,7 @@ class SnapshotCreatorTest {
   @Test
   void largeSnapshotDoesNotDelayStateMachineOnDisk() throws IOException {
     start(MachineOnDisk::new);
-    writing = out -> out.write(new byte[1_024_000]);
+    writing = out -> out.write(new byte[256_000]);
     commit(10);
     settle();
     CompletableFuture<Long> taken = request();
@@ -234,7 +234,7 @@ class SnapshotCreatorTest {
   /** One grown distance is more than eight of those in the configuration. */
   @Test
   void keepsLogForFollowerThatReceivesLargeSnapshot() {
-    writing = out -> out.write(new byte[1_024_000]);
+    writing = out -> out.write(new byte[256_000]);
     commit(100);
     settle();
     laggingFollowers.track(2, 100);
@@ -268,7 +268,7 @@ class SnapshotCreatorTest {
   @Test
   void keepsLogForFollowerThatReceivesLargeStateOnDisk() throws IOException {
     start(MachineOnDisk::new);
-    writing = out -> out.write(new byte[1_024_000]);
+    writing = out -> out.write(new byte[256_000]);
     commit(200);
     settle();
     creator.takeFor(2);

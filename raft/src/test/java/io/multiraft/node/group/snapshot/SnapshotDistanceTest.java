@@ -15,10 +15,10 @@ class SnapshotDistanceTest {
     "99, 9999, 0, false, false",
     "100, 0, 0, true, true",
     "1, 10000, 0, true, true",
-    "100, 0, 102400, true, true",
-    "100, 0, 102404, true, false",
-    "1, 249743, 1000000, true, false",
-    "1, 249744, 1000000, true, true",
+    "100, 0, 25600, true, true",
+    "100, 0, 25601, true, false",
+    "1, 999743, 1000000, true, false",
+    "1, 999744, 1000000, true, true",
   })
   void isReached(long entries, long bytes, long snapshotBytes, boolean fixed, boolean growing) {
     assertThat(SnapshotDistance.isReached(FIXED, entries, bytes, snapshotBytes)).isEqualTo(fixed);
