@@ -247,6 +247,28 @@ class SnapshotCreatorTest {
   }
 
   @Test
+  void keepsLogForFollowerUpToTwiceTheSizeOfTheSnapshot() {
+    writing = out -> out.write(new byte[256_000]);
+    commit(100);
+    settle();
+    laggingFollowers.track(2, 100);
+
+    commit(1_900);
+    settle();
+    assertThat(request()).isNotCompletedExceptionally();
+    settle();
+    assertThat(saved.index()).isEqualTo(2_000);
+    assertThat(keptFromIndex).isEqualTo(101);
+
+    commit(200);
+    settle();
+    assertThat(request()).isNotCompletedExceptionally();
+    settle();
+    assertThat(saved.index()).isEqualTo(2_200);
+    assertThat(keptFromIndex).isEqualTo(2_101);
+  }
+
+  @Test
   void takesOneSnapshotForFollowerThatAsksAgainDuringTheWrite() throws IOException {
     start(MachineOnDisk::new);
     commit(10);
