@@ -52,7 +52,7 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Number of rounds for each system and workload.")
+      description = "Number of rounds for each system and workload, and of starts for cold-start.")
   private Integer rounds;
 
   @Option(names = "--millis", paramLabel = "N", description = "Duration of a round.")
@@ -70,6 +70,12 @@ public final class BenchCommand implements Callable<Integer> {
       paramLabel = "OPTIONS",
       description = "JVM options for every server, such as those of a profiler.")
   private String serverJavaOptions = "";
+
+  @Option(
+      names = "--server-cpus",
+      paramLabel = "CORES",
+      description = "CPU limit of each server, such as 0.25, by a cgroup as for a pod. Needs root.")
+  private Double serverCpus;
 
   @Option(
       names = "--json",
@@ -117,12 +123,12 @@ public final class BenchCommand implements Callable<Integer> {
     Plan plan =
         new Plan(
             sheets(),
-            only.isEmpty() || only.contains(COLD_START),
+            starts(),
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
             millis != null ? millis : quick ? 1_000 : 1_200,
             warmUpMillis != null ? warmUpMillis : quick ? 10_000 : 25_000,
-            serverJavaOptions);
+            serverOptions());
     if (plan.sections().isEmpty() && plan.coldStarts().isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
@@ -137,6 +143,22 @@ public final class BenchCommand implements Callable<Integer> {
     return results.all(Finding.Failure.class).size() == failuresBefore
         ? CommandLine.ExitCode.OK
         : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private int starts() {
+    if (!only.isEmpty() && !only.contains(COLD_START)) {
+      return 0;
+    }
+    return rounds != null ? rounds : quick ? 1 : 3;
+  }
+
+  private ServerOptions serverOptions() {
+    if (serverCpus != null && (!Double.isFinite(serverCpus) || serverCpus < CpuLimit.MIN_CPUS)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--server-cpus %s: must be %s or more".formatted(serverCpus, CpuLimit.MIN_CPUS));
+    }
+    return new ServerOptions(serverJavaOptions, serverCpus == null ? 0 : serverCpus);
   }
 
   private List<Sheet> sheets() {

@@ -31,7 +31,7 @@ final class Cluster implements AutoCloseable {
   private final Servers servers;
   private long startMillis;
 
-  private Cluster(SystemKind kind, Path home, Path directory, int groups, String serverJavaOptions)
+  private Cluster(SystemKind kind, Path home, Path directory, int groups, ServerOptions options)
       throws IOException {
     this.kind = kind;
     this.groups = groups;
@@ -39,7 +39,7 @@ final class Cluster implements AutoCloseable {
     MultiraftAdmin.writeToken(directory);
     load = new LoadProcess(kind, home, directory.resolve("load.log"), endpoints, groups);
     try {
-      servers = Servers.start(kind, home, directory, endpoints, groups, serverJavaOptions);
+      servers = Servers.start(kind, home, directory, endpoints, groups, options);
     } catch (IOException e) {
       load.close();
       throw e;
@@ -48,10 +48,10 @@ final class Cluster implements AutoCloseable {
 
   /** Starts everything and returns when every group takes requests. */
   static Cluster start(
-      SystemKind kind, Path home, Path directory, int groups, String serverJavaOptions)
+      SystemKind kind, Path home, Path directory, int groups, ServerOptions options)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
-    Cluster cluster = new Cluster(kind, home, directory, groups, serverJavaOptions);
+    Cluster cluster = new Cluster(kind, home, directory, groups, options);
     try {
       cluster.awaitReady();
       cluster.startMillis = (System.nanoTime() - start) / 1_000_000;

@@ -19,8 +19,10 @@ sealed interface Finding {
    * Where and when it ran.
    *
    * @param time in ISO 8601
+   * @param serverCpus the CPU limit of each server; 0 for none
    */
-  record Machine(String time, String java, int processors, Floor floor) implements Finding {}
+  record Machine(String time, String java, int processors, Floor floor, double serverCpus)
+      implements Finding {}
 
   /**
    * A system takes requests, before the first write.
@@ -59,7 +61,9 @@ sealed interface Finding {
    * @param stretches the load's results one after the other, from then on
    */
   record ColdStart(SystemKind system, long readyMillis, List<RoundResult> stretches)
-      implements Finding {}
+      implements Finding {
+    static final int STRETCH_SECONDS = 10;
+  }
 
   /** A system could not be measured, or not to the end. */
   record Failure(SystemKind system, String work, String reason) implements Finding {}

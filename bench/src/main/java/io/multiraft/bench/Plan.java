@@ -1,6 +1,7 @@
 package io.multiraft.bench;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -8,20 +9,22 @@ import java.util.stream.Collectors;
 /**
  * What a run does.
  *
- * @param coldStart whether the first minute after a start is measured, too
+ * @param starts how often new servers of each system are measured; 0 for never
  * @param rounds of each system and sheet
  * @param millis of a round
  * @param warmUpMillis of a Java system with one group, for each kind of request; unmeasured
- * @param serverJavaOptions for every server, such as those that record a profile; mostly empty
  */
 record Plan(
     List<Sheet> sheets,
-    boolean coldStart,
+    int starts,
     List<SystemKind> systems,
     int rounds,
     int millis,
     int warmUpMillis,
-    String serverJavaOptions) {
+    ServerOptions serverOptions) {
+  private static final int COMPARED_SECONDS = 20;
+  private static final int MINUTE_SECONDS = 60;
+
   /** A system with so many groups, and what it does in each of its turns. */
   record Setup(SystemKind system, int groups, List<Sheet> sheets) {
     /** Such as {@code 100 groups}. */
@@ -32,6 +35,9 @@ record Plan(
 
   /** Setups that take turns: all of them are in memory until the last is done. */
   record Section(List<Setup> setups) {}
+
+  /** New servers, and for how long they are under load. */
+  record Start(SystemKind system, int seconds) {}
 
   /**
    * With one group, servers for etcd's clients take turns. Then libraries do, Multiraft's also with
@@ -77,8 +83,21 @@ record Plan(
     return setup.groups() > 1 && setup.system() != SystemKind.MULTIRAFT ? 2 * millis : millis;
   }
 
-  /** The systems whose first minute is measured. */
-  List<SystemKind> coldStarts() {
-    return coldStart ? systems.stream().filter(Sheet.ETCD_API::contains).toList() : List.of();
+  /**
+   * The starts take turns. New servers cannot pause, since Java would compile meanwhile, so each
+   * turn is short. Only the last is followed for a minute, and only Multiraft changes that long.
+   */
+  List<Start> coldStarts() {
+    List<SystemKind> compared = systems.stream().filter(Sheet.ETCD_API::contains).toList();
+    List<Start> all = new ArrayList<>();
+    for (int left = starts; left > 0; left--) {
+      List<SystemKind> turns = new ArrayList<>(compared);
+      Collections.rotate(turns, left);
+      for (SystemKind system : turns) {
+        boolean isFollowed = left == 1 && system == SystemKind.MULTIRAFT;
+        all.add(new Start(system, isFollowed ? MINUTE_SECONDS : COMPARED_SECONDS));
+      }
+    }
+    return all;
   }
 }

@@ -47,6 +47,9 @@ final class Report {
           floor.syncCpuMicros(),
           floor.roundTripMicros(),
           floor.wakeMicros());
+      if (machine.serverCpus() > 0) {
+        line("Each server had a CPU limit of %s.", machine.serverCpus());
+      }
     }
     line("");
   }
@@ -77,11 +80,22 @@ final class Report {
     line("");
   }
 
-  /** With the failures of all rounds, if there were any. */
   private String throughput(Sheet sheet, SystemKind system) {
-    long failures =
-        results.rounds(sheet, system).stream().mapToLong(round -> round.load().failures()).sum();
-    return text("%,.0f", results.median(sheet, system, round -> round.load().requestsPerSecond()))
+    return throughput(results.rounds(sheet, system).stream().map(Finding.Round::load).toList());
+  }
+
+  private static String throughput(List<Finding.ColdStart> starts, int stretch) {
+    return throughput(
+        starts.stream()
+            .flatMap(start -> start.stretches().stream().skip(stretch).limit(1))
+            .toList());
+  }
+
+  /** The median, with the failures of all rounds if there were any. */
+  private static String throughput(List<RoundResult> rounds) {
+    long failures = rounds.stream().mapToLong(RoundResult::failures).sum();
+    return text(
+            "%,.0f", Results.median(rounds.stream().mapToDouble(RoundResult::requestsPerSecond)))
         + (failures == 0 ? "" : format(" (%,d failed)", failures));
   }
 
@@ -113,25 +127,30 @@ final class Report {
     return results.median(sheet, SystemKind.LIBRARY, round -> round.load().requestsPerSecond());
   }
 
+  /** Medians over the starts of each system, for as long as any of them was measured. */
   private void coldStarts() {
-    List<Finding.ColdStart> starts = results.all(Finding.ColdStart.class);
-    if (starts.isEmpty()) {
+    List<Finding.ColdStart> all = results.all(Finding.ColdStart.class);
+    int stretches = all.stream().mapToInt(start -> start.stretches().size()).max().orElse(0);
+    if (stretches == 0) {
       return;
     }
     List<String> header = new ArrayList<>(List.of("new servers", "ready after"));
-    double seconds = 0;
-    for (RoundResult stretch : starts.get(0).stretches()) {
-      double end = seconds + Math.round(stretch.nanos() / 1e9);
-      header.add("puts/s, %.0f–%.0f s".formatted(seconds, end));
-      seconds = end;
+    for (int i = 0; i < stretches; i++) {
+      int seconds = Finding.ColdStart.STRETCH_SECONDS;
+      header.add(format("puts/s, %d–%d s", i * seconds, (i + 1) * seconds));
     }
     header(1, header);
-    for (Finding.ColdStart start : starts) {
-      List<String> cells =
-          new ArrayList<>(
-              List.of(start.system().title(), format("%.1f s", start.readyMillis() / 1e3)));
-      start.stretches().forEach(each -> cells.add(format("%,.0f", each.requestsPerSecond())));
-      row(cells);
+    for (SystemKind system : SystemKind.values()) {
+      List<Finding.ColdStart> starts = all.stream().filter(s -> s.system() == system).toList();
+      if (!starts.isEmpty()) {
+        OptionalDouble ready =
+            Results.median(starts.stream().mapToDouble(start -> start.readyMillis() / 1e3));
+        List<String> cells = new ArrayList<>(List.of(system.title(), text("%.1f s", ready)));
+        for (int i = 0; i < stretches; i++) {
+          cells.add(throughput(starts, i));
+        }
+        row(cells);
+      }
     }
     line("");
   }

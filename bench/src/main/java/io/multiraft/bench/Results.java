@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
 
 /**
  * Everything that was found, in a file with a JSON document for each line. It is written as it
@@ -58,7 +59,12 @@ final class Results {
 
   /** The median of a figure over the rounds; empty when there were none. */
   OptionalDouble median(Sheet sheet, SystemKind system, ToDoubleFunction<Finding.Round> figure) {
-    double[] values = rounds(sheet, system).stream().mapToDouble(figure).sorted().toArray();
+    return median(rounds(sheet, system).stream().mapToDouble(figure));
+  }
+
+  /** Empty when there are no figures. */
+  static OptionalDouble median(DoubleStream figures) {
+    double[] values = figures.sorted().toArray();
     int middle = values.length / 2;
     if (values.length == 0) {
       return OptionalDouble.empty();

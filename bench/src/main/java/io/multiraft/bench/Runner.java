@@ -7,12 +7,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,12 +27,7 @@ final class Runner {
 
   private static final int PAUSE_MILLIS = 500;
 
-  /** Their median is reported. */
-  private static final int COLD_STARTS = 3;
-
   private static final int COLD_OUTSTANDING = 64;
-  private static final int COLD_STRETCHES = 6;
-  private static final int COLD_STRETCH_MILLIS = 10_000;
 
   private final Path home;
   private final Path directory;
@@ -52,12 +48,17 @@ final class Runner {
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             Runtime.version().toString(),
             Runtime.getRuntime().availableProcessors(),
-            Floor.measure(home, directory)));
+            Floor.measure(home, directory),
+            plan.serverOptions().cpus()));
     for (Plan.Section section : plan.sections()) {
       run(section);
     }
-    for (SystemKind kind : plan.coldStarts()) {
-      attempt(kind, "the first minute", () -> measureColdStart(kind));
+    Set<SystemKind> failed = EnumSet.noneOf(SystemKind.class);
+    for (Plan.Start start : plan.coldStarts()) {
+      SystemKind kind = start.system();
+      if (!failed.contains(kind) && !attempt(kind, "new servers", () -> measure(start))) {
+        failed.add(kind);
+      }
     }
   }
 
@@ -126,7 +127,7 @@ final class Runner {
 
   private Cluster start(SystemKind kind, int groups) throws IOException, InterruptedException {
     Path place = directory.resolve(kind.name().toLowerCase(Locale.ROOT) + "-" + groups);
-    return Cluster.start(kind, home, place, groups, plan.serverJavaOptions());
+    return Cluster.start(kind, home, place, groups, plan.serverOptions());
   }
 
   /**
@@ -180,22 +181,16 @@ final class Runner {
     say("%s: verified %d keys", cluster.kind().title(), cluster.verify());
   }
 
-  private void measureColdStart(SystemKind kind) throws IOException, InterruptedException {
-    long[] millis = new long[COLD_STARTS];
-    for (int i = 0; i < COLD_STARTS - 1; i++) {
-      try (Cluster cluster = start(kind, 1)) {
-        millis[i] = cluster.startMillis();
-      }
-    }
+  private void measure(Plan.Start start) throws IOException, InterruptedException {
+    SystemKind kind = start.system();
     try (Cluster cluster = start(kind, 1)) {
-      millis[COLD_STARTS - 1] = cluster.startMillis();
-      say("%s: ready after %s ms", kind.title(), Arrays.toString(millis));
-      Arrays.sort(millis);
+      say("%s: new servers ready after %d ms", kind.title(), cluster.startMillis());
       List<RoundResult> stretches = new ArrayList<>();
-      for (int i = 0; i < COLD_STRETCHES; i++) {
-        stretches.add(cluster.load(Request.PUT, COLD_OUTSTANDING, COLD_STRETCH_MILLIS));
+      int seconds = Finding.ColdStart.STRETCH_SECONDS;
+      for (int i = 0; i < start.seconds() / seconds; i++) {
+        stretches.add(cluster.load(Request.PUT, COLD_OUTSTANDING, seconds * 1_000));
       }
-      results.add(new Finding.ColdStart(kind, millis[COLD_STARTS / 2], stretches));
+      results.add(new Finding.ColdStart(kind, cluster.startMillis(), stretches));
     }
   }
 

@@ -19,6 +19,7 @@ final class Servers implements AutoCloseable {
   private final SystemKind kind;
   private final Path directory;
   private final List<Process> processes = new ArrayList<>();
+  private final List<CpuLimit> limits = new ArrayList<>();
 
   private Servers(SystemKind kind, Path directory) {
     this.kind = kind;
@@ -34,28 +35,36 @@ final class Servers implements AutoCloseable {
       Path directory,
       Endpoints endpoints,
       int groups,
-      String javaOptions)
+      ServerOptions options)
       throws IOException {
     Servers servers = new Servers(kind, directory);
-    for (int id = 1; id <= COUNT; id++) {
-      Path data = directory.resolve("data-" + id);
-      deleteAll(data); // of a run that was cut off
-      ProcessBuilder server =
-          new ProcessBuilder(kind.serverCommand(home, id, data, endpoints, groups))
-              .redirectErrorStream(true)
-              .redirectOutput(servers.log(id).toFile());
-      server.environment().put("JAVA_HOME", System.getProperty("java.home"));
-      if (!javaOptions.isEmpty()) {
-        server.environment().put("JAVA_TOOL_OPTIONS", javaOptions);
+    try {
+      for (int id = 1; id <= COUNT; id++) {
+        Path data = directory.resolve("data-" + id);
+        deleteAll(data); // of a run that was cut off
+        servers.start(id, kind.serverCommand(home, id, data, endpoints, groups), options);
       }
-      try {
-        servers.processes.add(server.start());
-      } catch (IOException e) {
-        servers.close();
-        throw e;
-      }
+    } catch (IOException e) {
+      servers.close();
+      throw e;
     }
     return servers;
+  }
+
+  private void start(int id, List<String> command, ServerOptions options) throws IOException {
+    ProcessBuilder server =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log(id).toFile());
+    server.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    if (!options.javaOptions().isEmpty()) {
+      server.environment().put("JAVA_TOOL_OPTIONS", options.javaOptions());
+    }
+    if (options.cpus() > 0) {
+      String name = "multiraft-bench-" + directory.getFileName() + "-" + id;
+      CpuLimit limit = CpuLimit.create(CpuLimit.CGROUPS, name, options.cpus());
+      limits.add(limit);
+      server.command(limit.around(command));
+    }
+    processes.add(server.start());
   }
 
   private Path log(int id) {
@@ -111,6 +120,9 @@ final class Servers implements AutoCloseable {
     }
     for (int id = 1; id <= COUNT; id++) {
       deleteAll(directory.resolve("data-" + id));
+    }
+    for (CpuLimit limit : limits) {
+      limit.close();
     }
   }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class PlanTest {
   @Test
   void setupsThatAreComparedTakeTurns() {
-    Plan plan = new Plan(Sheet.ALL, false, List.of(SystemKind.values()), 1, 1, 1, "");
+    Plan plan = plan(0);
 
     assertThat(plan.sections())
         .map(
@@ -19,5 +19,19 @@ class PlanTest {
             List.of("LIBRARY 1", "LIBRARY 100", "LIBRARY 1000", "SINGLE 1", "JRAFT 1", "RATIS 1"),
             List.of("MULTIRAFT 1000"),
             List.of("JRAFT 100"));
+    assertThat(plan.coldStarts()).isEmpty();
+  }
+
+  @Test
+  void startsTakeTurnsAndTheLongOneIsLast() {
+    assertThat(plan(3).coldStarts())
+        .map(start -> start.system() + " " + start.seconds())
+        .containsExactly(
+            "ETCD 20", "MULTIRAFT 20", "MULTIRAFT 20", "ETCD 20", "ETCD 20", "MULTIRAFT 60");
+  }
+
+  private static Plan plan(int starts) {
+    return new Plan(
+        Sheet.ALL, starts, List.of(SystemKind.values()), 1, 1, 1, new ServerOptions("", 0));
   }
 }

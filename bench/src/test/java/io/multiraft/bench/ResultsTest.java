@@ -20,23 +20,28 @@ class ResultsTest {
   void create() throws Exception {
     results = Results.create(directory.resolve("results.json"));
     results.add(
-        new Finding.Machine("2026-01-02T03:04:05Z", "25", 2, new Floor(100, 400, 60, 20, 5)));
+        new Finding.Machine("2026-01-02T03:04:05Z", "25", 2, new Floor(100, 400, 60, 20, 5), 0.25));
     results.add(new Finding.Started(SystemKind.MULTIRAFT, 1, 4_200, 100 << 20, 30));
     for (long requests : new long[] {900, 100, 200}) {
       results.add(FindingRounds.of(SHEET, SystemKind.MULTIRAFT, requests, 10));
     }
     results.add(FindingRounds.of(SHEET, SystemKind.ETCD, 3_000, 10));
     results.add(FindingRounds.of(SHEET, SystemKind.JRAFT, 300, 10));
-    RoundResult stretch = new RoundResult(5_000, 0, 10_000_000_000L, 1, 1, 1, 1);
+    RoundResult stretch = stretch(5_000, 0);
     results.add(new Finding.ColdStart(SystemKind.ETCD, 1_500, List.of(stretch, stretch)));
     results.add(
         new Finding.Failure(SystemKind.JRAFT, "100 groups", "server 1 has ended\nwith a | in it"));
+  }
+
+  private static RoundResult stretch(long requests, long failures) {
+    return new RoundResult(requests, failures, 10_000_000_000L, 1, 1, 1, 1);
   }
 
   @Test
   void tablesHaveMediansStartsAndFailures() {
     assertThat(Report.of(results))
         .contains("a sync takes 100 µs (p99 400 µs, CPU time 60 µs)")
+        .contains("Each server had a CPU limit of 0.25.")
         .contains("| requests | Multiraft, 1/s | etcd, 1/s |")
         .contains("| puts, 1 group, 1 outstanding | 200 | 3,000 | 1.00; 2.00 | 1.00; 2.00 |")
         .contains("| requests | SOFAJRaft, 1/s | SOFAJRaft, p50; p99 in ms |")
@@ -46,6 +51,25 @@ class ResultsTest {
         .contains("| new servers | ready after | puts/s, 0–10 s | puts/s, 10–20 s |")
         .contains("| etcd | 1.5 s | 500 | 500 |")
         .contains("| SOFAJRaft | 100 groups | server 1 has ended with a \\| in it |");
+  }
+
+  @Test
+  void startsHaveMediansAndFailuresForAsLongAsOneWasMeasured() throws Exception {
+    SystemKind system = SystemKind.MULTIRAFT;
+    results.add(new Finding.ColdStart(system, 9_000, List.of(stretch(100, 2), stretch(900, 0))));
+    results.add(new Finding.ColdStart(system, 2_000, List.of(stretch(200, 0), stretch(300, 0))));
+    results.add(
+        new Finding.ColdStart(
+            system, 1_000, List.of(stretch(800, 1), stretch(400, 0), stretch(700, 0))));
+
+    assertThat(Report.of(results))
+        .contains(
+            """
+            | new servers | ready after | puts/s, 0–10 s | puts/s, 10–20 s | puts/s, 20–30 s |
+            | --- | ---: | ---: | ---: | ---: |
+            | Multiraft | 2.0 s | 20 (3 failed) | 40 | 70 |
+            | etcd | 1.5 s | 500 | 500 |  |
+            """);
   }
 
   @Test
