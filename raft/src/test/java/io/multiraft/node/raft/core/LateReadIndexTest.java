@@ -2,6 +2,8 @@ package io.multiraft.node.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.raft.ClusterConfig;
+import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.RaftMessage.AppendRequest;
 import java.time.Duration;
 import java.util.List;
@@ -81,6 +83,35 @@ class LateReadIndexTest {
     s.read(2, 8);
 
     assertThat(s.takes(REQUEST)).isTrue();
+  }
+
+  @Test
+  void newReadDoesNotWaitForRequestOfEarlierTermToTheSameLeader() {
+    s.loseTo(1);
+    s.inject(1, 2, new AppendRequest(0, 2, 1, 1, 1, List.of()));
+    s.deliver(1, 2);
+
+    s.read(2, 8);
+
+    assertThat(s.takes(REQUEST)).isTrue();
+  }
+
+  @Test
+  void readFailsAfterOneElectionTimeoutOnceTheLeaderTurnsOutToBeNuRaft() {
+    Scenario joined = Scenario.of(3);
+    joined.join(4);
+    joined.inject(1, 4, new AppendRequest(0, 1, 0, 0, 0, List.of()));
+    joined.deliver(1, 4);
+    joined.read(4, 7);
+    assertThat(joined.takes("4 -> 1 read index?")).isTrue();
+    List<ServerConfig> servers = List.of(ServerConfig.voter(1, "host:1", ""), Scenario.voter(4));
+    SnapshotMeta meta = new SnapshotMeta(5, 1, ClusterConfig.initial(servers));
+    joined.pass(Scenario.ELECTION);
+
+    joined.install(1, 4, 1, meta);
+    joined.tick(4);
+
+    assertThat(joined.takes("4: " + new ReadResult.Failed(7))).isTrue();
   }
 
   @Test
