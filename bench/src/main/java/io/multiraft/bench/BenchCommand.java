@@ -137,12 +137,29 @@ public final class BenchCommand implements Callable<Integer> {
     }
     Files.createDirectories(directory);
     Results results = append ? Results.open(file) : Results.create(file);
+    requireSameCpuLimit(results, plan.serverOptions().cpus());
     int failuresBefore = results.all(Finding.Failure.class).size();
     new Runner(home, directory, plan, results).run();
     System.out.println(Report.of(results));
     return results.all(Finding.Failure.class).size() == failuresBefore
         ? CommandLine.ExitCode.OK
         : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /** The medians would mix the rounds with both limits. */
+  private void requireSameCpuLimit(Results results, double cpus) {
+    for (Finding.Machine earlier : results.all(Finding.Machine.class)) {
+      if (earlier.serverCpus() != cpus) {
+        String option =
+            earlier.serverCpus() == 0
+                ? "without --server-cpus"
+                : "with --server-cpus " + earlier.serverCpus();
+        throw new ParameterException(
+            spec.commandLine(),
+            "--append: the earlier results were measured %s; do the same, or choose another --json"
+                .formatted(option));
+      }
+    }
   }
 
   private int starts() {

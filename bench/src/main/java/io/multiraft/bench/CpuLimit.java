@@ -8,8 +8,6 @@ import java.util.List;
 
 /** A cgroup that limits the CPU time of a process as Kubernetes limits that of a container. */
 final class CpuLimit implements AutoCloseable {
-  static final Path CGROUPS = Path.of("/sys/fs/cgroup");
-
   /** The kernel's shortest quota is a millisecond. */
   static final double MIN_CPUS = 0.01;
 

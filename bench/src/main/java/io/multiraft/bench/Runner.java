@@ -53,6 +53,10 @@ final class Runner {
     for (Plan.Section section : plan.sections()) {
       run(section);
     }
+    runColdStarts();
+  }
+
+  void runColdStarts() throws IOException, InterruptedException {
     Set<SystemKind> failed = EnumSet.noneOf(SystemKind.class);
     for (Plan.Start start : plan.coldStarts()) {
       SystemKind kind = start.system();

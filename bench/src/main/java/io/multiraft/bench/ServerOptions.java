@@ -1,9 +1,16 @@
 package io.multiraft.bench;
 
+import java.nio.file.Path;
+
 /**
  * How every server of a run is started.
  *
  * @param javaOptions such as those that record a profile; mostly empty
  * @param cpus the cores that each may use, as under a pod's CPU limit; 0 for all
+ * @param cgroups where the cgroups are mounted that enforce this
  */
-record ServerOptions(String javaOptions, double cpus) {}
+record ServerOptions(String javaOptions, double cpus, Path cgroups) {
+  ServerOptions(String javaOptions, double cpus) {
+    this(javaOptions, cpus, Path.of("/sys/fs/cgroup"));
+  }
+}

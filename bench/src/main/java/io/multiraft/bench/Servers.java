@@ -60,7 +60,7 @@ final class Servers implements AutoCloseable {
     }
     if (options.cpus() > 0) {
       String name = "multiraft-bench-" + directory.getFileName() + "-" + id;
-      CpuLimit limit = CpuLimit.create(CpuLimit.CGROUPS, name, options.cpus());
+      CpuLimit limit = CpuLimit.create(options.cgroups(), name, options.cpus());
       limits.add(limit);
       server.command(limit.around(command));
     }

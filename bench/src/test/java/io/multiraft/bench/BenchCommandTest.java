@@ -2,12 +2,15 @@ package io.multiraft.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -24,6 +27,30 @@ class BenchCommandTest {
     assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(errors.toString()).contains("none of --systems ratis does any of --only gets-1");
     assertThat(work).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0.25, --quick, with --server-cpus 0.25",
+    "0.25, --server-cpus=0.5, with --server-cpus 0.25",
+    "0, --server-cpus=0.5, without --server-cpus"
+  })
+  void refusesToAppendWithAnotherCpuLimit(
+      double earlierCpus, String option, String reason, @TempDir Path work) throws IOException {
+    Path file = work.resolve("results.json");
+    Results.create(file)
+        .add(new Finding.Machine("", "25", 2, new Floor(1, 1, 1, 1, 1), earlierCpus));
+    String before = Files.readString(file);
+    StringWriter errors = new StringWriter();
+
+    int exitCode =
+        new CommandLine(BenchCommand.class)
+            .setErr(new PrintWriter(errors))
+            .execute("--append", option, "--work=" + work);
+
+    assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
+    assertThat(errors.toString()).contains("the earlier results were measured " + reason);
+    assertThat(file).hasContent(before);
   }
 
   @ParameterizedTest

@@ -1,0 +1,49 @@
+package io.multiraft.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A script that prints its pid stands in for the node, and a plain directory for the cgroups. */
+class ServersTest {
+  @TempDir private Path home;
+
+  @Test
+  void eachServerRunsInItsOwnCgroup() throws IOException {
+    Path node = Files.createDirectory(home.resolve("bin")).resolve("multiraft-node");
+    Files.writeString(node, "#!/bin/sh\necho $$\nexec cat\n");
+    Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwx------"));
+    Path cpu = Files.createDirectory(home.resolve("cpu"));
+    Path run = Files.createDirectory(home.resolve("run"));
+    ServerOptions options = new ServerOptions("", 0.25, home);
+
+    try (Servers servers =
+        Servers.start(SystemKind.MULTIRAFT, home, run, Endpoints.free(Servers.COUNT), 1, options)) {
+      for (int id = 1; id <= Servers.COUNT; id++) {
+        Path log = run.resolve("server-" + id + ".log");
+        await().until(() -> Files.readString(log).endsWith("\n"));
+        Path cgroup = cpu.resolve("multiraft-bench-run-" + id);
+        assertThat(cgroup.resolve("cgroup.procs")).hasSameTextualContentAs(log);
+        deleteFiles(cgroup); // those of a real one do not keep it from being deleted
+      }
+      assertThat(servers.obstacle()).isEmpty();
+    }
+
+    assertThat(cpu).isEmptyDirectory();
+  }
+
+  private static void deleteFiles(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}
