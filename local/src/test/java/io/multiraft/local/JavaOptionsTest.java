@@ -58,6 +58,14 @@ class JavaOptionsTest {
         .doesNotContain("CompileCommand: ");
   }
 
+  /** Java only warns of a command for the compiler that it does not understand. */
+  @Test
+  void compilerWaitsLongerWithWhatOnlyTheStartNeeds() throws Exception {
+    assertThat(start(NODE, ""))
+        .contains("CompileThresholdScaling,java.util.zip.Zip*::*,8")
+        .doesNotContain("CompileCommand: An error occurred");
+  }
+
   /** Java refuses to start if two collectors are chosen. */
   @Test
   void collectorOfTheVariableReplacesThatOfDev() throws Exception {
