@@ -10,9 +10,11 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -51,21 +53,29 @@ public final class ManyGroups {
    * Measures, and prints the results.
    *
    * @param args number of groups, seconds to measure them idle, JVM options of the nodes (quoted),
-   *     how often the node that leads most groups is killed
+   *     how often a node is killed
    */
   public static void main(String[] args) throws Exception {
     Path directory = Files.createTempDirectory("many-groups");
     List<String> javaOptions = List.of((args.length > 2 ? args[2] : "-Xmx1g").split(" "));
     try (RealCluster cluster =
-        new RealCluster(
-            directory, RealCluster.onLoopback(NODES), Duration.ofSeconds(1), javaOptions)) {
+        new RealCluster(directory, seats(), Duration.ofSeconds(1), javaOptions)) {
       ManyGroups many =
           new ManyGroups(Integer.parseInt(args[0]), Integer.parseInt(args[1]), directory, cluster);
       many.measure();
       for (int kill = 0; kill < (args.length > 3 ? Integer.parseInt(args[3]) : 1); kill++) {
-        many.killAndRestart(many.leaderOfMost());
+        many.balanceLeaders();
+        many.killAndRestart(kill % NODES);
       }
     }
+  }
+
+  /** With the default number of event loops, which tests vary. */
+  private static List<RealCluster.Seat> seats() {
+    List<String> prefix = List.of("env", "-u", "MULTIRAFT_EVENT_LOOPS");
+    return RealCluster.onLoopback(NODES).stream()
+        .map(seat -> new RealCluster.Seat(seat.host(), seat.port(), prefix))
+        .toList();
   }
 
   private void measure() throws Exception {
@@ -249,19 +259,41 @@ public final class ManyGroups {
             });
   }
 
-  /** The first node to create a group tends to lead it, so their shares differ from run to run. */
-  private int leaderOfMost() throws Exception {
-    int most = 0;
-    for (int node = 1; node < NODES; node++) {
-      if (metric(node, "multiraft_groups_led") > metric(most, "multiraft_groups_led")) {
-        most = node;
+  /**
+   * Gives each node the same share of the leaders, as the operator does. The first node to create a
+   * group tends to lead it, and a restarted node leads none.
+   */
+  private void balanceLeaders() throws Exception {
+    Queue<JsonNode> surplus = new ArrayDeque<>();
+    int[] lacking = new int[NODES];
+    for (int node = 0; node < NODES; node++) {
+      List<JsonNode> led = ledBy(node);
+      led.stream().skip(groups / NODES).forEach(surplus::add);
+      lacking[node] = groups / NODES - led.size();
+    }
+    for (int node = 0; node < NODES; node++) {
+      for (int i = 0; i < lacking[node]; i++) {
+        transferLeadership(surplus.remove(), node);
       }
     }
-    return most;
+    awaitRest();
+  }
+
+  private void transferLeadership(JsonNode group, int toNode) throws Exception {
+    HttpResponse<String> answer =
+        cluster.post(
+            group.get("leaderNodeId").asInt() - 1,
+            "/v1/groups/" + group.get("groupId").asInt() + "/leader",
+            JSON.createObjectNode()
+                .put("uid", group.get("uid").asText())
+                .put("serverId", toNode + 1));
+    if (answer.statusCode() != 200) {
+      throw new IllegalStateException("a leader was not moved: " + answer.body());
+    }
   }
 
   private void killAndRestart(int node) throws Exception {
-    int[] led = ledBy(node + 1);
+    int[] led = ledBy(node).stream().mapToInt(group -> group.get("groupId").asInt()).toArray();
     report("killed with SIGKILL: a node that leads", "%d groups", led.length);
     cluster.kill(node);
     writeToAll("all of these have taken a write after", led);
@@ -285,15 +317,14 @@ public final class ManyGroups {
     return terms;
   }
 
-  private int[] ledBy(int nodeId) throws Exception {
-    JsonNode all = JSON.readTree(cluster.get(nodeId - 1, "/v1/groups").body());
-    List<Integer> led = new ArrayList<>();
-    for (JsonNode group : all.get("groups")) {
-      if (group.path("leaderNodeId").asInt() == nodeId) {
-        led.add(group.get("groupId").asInt());
+  private List<JsonNode> ledBy(int node) throws Exception {
+    List<JsonNode> led = new ArrayList<>();
+    for (JsonNode group : JSON.readTree(cluster.get(node, "/v1/groups").body()).get("groups")) {
+      if (group.path("leaderNodeId").asInt() == node + 1) {
+        led.add(group);
       }
     }
-    return led.stream().mapToInt(Integer::intValue).toArray();
+    return led;
   }
 
   private static double secondsSince(long nanos) {

@@ -211,6 +211,13 @@ final class RealCluster implements AutoCloseable {
     return http.send(request(node, path).GET().build(), HttpResponse.BodyHandlers.ofString());
   }
 
+  HttpResponse<String> post(int node, String path, JsonNode body)
+      throws IOException, InterruptedException {
+    return http.send(
+        request(node, path).POST(HttpRequest.BodyPublishers.ofString(body.toString())).build(),
+        HttpResponse.BodyHandlers.ofString());
+  }
+
   /** Calls a node's admin API with the token. */
   HttpRequest.Builder request(int node, String path) {
     return HttpRequest.newBuilder(URI.create("http://" + seats.get(node).address() + path))
