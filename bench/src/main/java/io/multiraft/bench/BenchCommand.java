@@ -27,7 +27,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--quick",
-      description = "Short rounds after a short warm-up, to compare two versions of the code.")
+      description = "Fewer rounds after a short warm-up, to compare two versions of the code.")
   private boolean quick;
 
   @Option(
@@ -37,7 +37,8 @@ public final class BenchCommand implements Callable<Integer> {
       description =
           "Only these workloads: one-1, one-64, one-512, one-1024 (puts to one group, with so many"
               + " outstanding), gets-1, gets-64, gets-512, txns-1, txns-64, watches-64 (puts with"
-              + " 2,000 idle watches), hundred-512, thousand-1024, cold-start (the first minute of new servers).")
+              + " 2,000 idle watches), hundred-512, thousand-1024 (for multiraft only when named here),"
+              + " cold-start (the first minute of new servers).")
   private List<String> only = List.of();
 
   @Option(
@@ -126,7 +127,7 @@ public final class BenchCommand implements Callable<Integer> {
             starts(),
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
-            millis != null ? millis : quick ? 1_000 : 1_200,
+            millis != null ? millis : 1_000,
             warmUpMillis != null ? warmUpMillis : quick ? 10_000 : 25_000,
             serverOptions());
     if (plan.sections().isEmpty() && plan.coldStarts().isEmpty()) {
@@ -182,9 +183,9 @@ public final class BenchCommand implements Callable<Integer> {
     List<String> names = new ArrayList<>(Sheet.ALL.stream().map(Sheet::name).toList());
     names.add(COLD_START);
     check("--only", only, names);
-    return Sheet.ALL.stream()
-        .filter(sheet -> only.isEmpty() || only.contains(sheet.name()))
-        .toList();
+    return only.isEmpty()
+        ? Sheet.ALL.stream().map(Sheet::inWholeRun).toList()
+        : Sheet.ALL.stream().filter(sheet -> only.contains(sheet.name())).toList();
   }
 
   private List<SystemKind> kinds() {

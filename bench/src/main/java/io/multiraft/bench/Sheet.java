@@ -8,6 +8,7 @@ import static io.multiraft.bench.SystemKind.RATIS;
 import static io.multiraft.bench.SystemKind.SINGLE;
 
 import io.multiraft.bench.load.Request;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -49,6 +50,18 @@ record Sheet(
 
   Sheet(String name, Request request, int groups, int outstanding, Set<SystemKind> systems) {
     this(name, request, groups, outstanding, 0, systems);
+  }
+
+  /**
+   * This sheet without what a whole run has no time for: nodes that serve etcd's API for many
+   * groups need over a minute to warm up.
+   */
+  Sheet inWholeRun() {
+    Set<SystemKind> quick = EnumSet.copyOf(systems);
+    if (groups > 1) {
+      quick.remove(MULTIRAFT);
+    }
+    return new Sheet(name, request, groups, outstanding, watches, quick);
   }
 
   /** The same work for one group. */

@@ -23,6 +23,16 @@ class PlanTest {
   }
 
   @Test
+  void wholeRunLeavesOutOnlyNodesWithManyGroups() {
+    List<Sheet> whole = Sheet.ALL.stream().map(Sheet::inWholeRun).toList();
+
+    assertThat(whole)
+        .filteredOn(sheet -> !Sheet.ALL.contains(sheet))
+        .map(sheet -> sheet.name() + " " + sheet.systems())
+        .containsExactly("thousand-1024 [LIBRARY]");
+  }
+
+  @Test
   void startsTakeTurnsAndTheLongOneIsLast() {
     assertThat(plan(3).coldStarts())
         .map(start -> start.system() + " " + start.seconds())
