@@ -25,9 +25,11 @@ public final class EventLoopGroups {
   /** Starts event loops. */
   @SuppressWarnings("deprecation")
   public static EventLoopGroup start(int threads, ThreadFactory factory) {
-    return Epoll.isAvailable()
-        ? new EpollEventLoopGroup(threads, factory)
-        : new NioEventLoopGroup(threads, factory);
+    // For a conditional expression, javac 25 would name their common superclass, which 4.1 lacks.
+    if (Epoll.isAvailable()) {
+      return new EpollEventLoopGroup(threads, factory);
+    }
+    return new NioEventLoopGroup(threads, factory);
   }
 
   @SuppressWarnings("deprecation")
