@@ -286,7 +286,8 @@ public final class ManyGroups {
             "/v1/groups/" + group.get("groupId").asInt() + "/leader",
             JSON.createObjectNode()
                 .put("uid", group.get("uid").asText())
-                .put("serverId", toNode + 1));
+                .put("serverId", toNode + 1)
+                .toString());
     if (answer.statusCode() != 200) {
       throw new IllegalStateException("a leader was not moved: " + answer.body());
     }

@@ -211,10 +211,10 @@ final class RealCluster implements AutoCloseable {
     return http.send(request(node, path).GET().build(), HttpResponse.BodyHandlers.ofString());
   }
 
-  HttpResponse<String> post(int node, String path, JsonNode body)
+  HttpResponse<String> post(int node, String path, String body)
       throws IOException, InterruptedException {
     return http.send(
-        request(node, path).POST(HttpRequest.BodyPublishers.ofString(body.toString())).build(),
+        request(node, path).POST(HttpRequest.BodyPublishers.ofString(body)).build(),
         HttpResponse.BodyHandlers.ofString());
   }
 

@@ -10,8 +10,6 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,14 +72,7 @@ class RestoredDisksIT {
       String body =
           "{\"uid\":\"%s\",\"serverId\":3,\"configurationIndex\":%d}"
               .formatted(newest.get("uid").asText(), newest.get("configurationIndex").asLong());
-      HttpResponse<String> survives =
-          HttpClient.newHttpClient()
-              .send(
-                  cluster
-                      .request(2, GROUP + "/survivor")
-                      .POST(BodyPublishers.ofString(body))
-                      .build(),
-                  HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> survives = cluster.post(2, GROUP + "/survivor", body);
       assertThat(survives.statusCode()).as(survives.body()).isEqualTo(200);
       for (int node = 0; node < NODES; node++) {
         String key = "before-" + node;
