@@ -22,8 +22,13 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   /** Finding the working set pays only for a group that needs it this often. */
   private static final int BUSY_SLICES = 16;
 
-  /** It is found again this often, since arrays in it are replaced when they grow. */
-  private static final int REFRESH_SLICES = 1_024;
+  /**
+   * It is found again, since arrays in it are replaced when they grow. Most do that early, so each
+   * interval is this many times as long as the one before.
+   */
+  private static final int REFRESH_FACTOR = 16;
+
+  private static final int MAX_REFRESH_SLICES = 65_536;
 
   private final LoopMember group;
 
@@ -45,6 +50,7 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   private long lastTurn;
   private int lastSlice;
   private int coldSlices;
+  private int refreshSlices = BUSY_SLICES;
 
   /** See {@link WorkingSet}; null until this is one of many busy groups. */
   private WorkingSet workingSet;
@@ -145,8 +151,10 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   boolean touch(int slice) {
     boolean cold = slice - lastSlice > CACHED_SLICES;
     lastSlice = slice;
-    if (cold && Math.floorMod(++coldSlices, REFRESH_SLICES) == BUSY_SLICES) {
+    if (cold && ++coldSlices == refreshSlices) {
       workingSet = new WorkingSet(group);
+      coldSlices = 0;
+      refreshSlices = Math.min(REFRESH_FACTOR * refreshSlices, MAX_REFRESH_SLICES);
     }
     return cold;
   }
@@ -165,6 +173,7 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   public void forgetWorkingSet() {
     workingSet = null;
     coldSlices = 0;
+    refreshSlices = BUSY_SLICES;
   }
 
   /** Ends a slice of the group; returns whether it must be queued again. */

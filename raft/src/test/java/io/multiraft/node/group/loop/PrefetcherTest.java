@@ -69,6 +69,30 @@ class PrefetcherTest {
   }
 
   @Test
+  void findsWorkingSetAgainLessAndLessOften() {
+    Inbox inbox = group();
+    assertThat(slicesThatFindWorkingSet(inbox, 140_000))
+        .containsExactly(16, 272, 4_368, 69_904, 135_440);
+
+    inbox.forgetWorkingSet();
+    assertThat(slicesThatFindWorkingSet(inbox, 300)).containsExactly(16, 272);
+  }
+
+  /** Between two of them, a thousand other groups are served. */
+  private static List<Integer> slicesThatFindWorkingSet(Inbox inbox, int slices) {
+    List<Integer> found = new ArrayList<>();
+    inbox.touch(0);
+    for (int slice = 1; slice <= slices; slice++) {
+      WorkingSet before = inbox.workingSet();
+      inbox.touch(1_000 * slice);
+      if (inbox.workingSet() != before) {
+        found.add(slice);
+      }
+    }
+    return found;
+  }
+
+  @Test
   void loadsNothingOnceFewGroupsAreBusy() {
     turn(groups.subList(0, 10));
     turn(groups.subList(0, 10));
