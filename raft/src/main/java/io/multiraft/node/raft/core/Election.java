@@ -110,6 +110,18 @@ final class Election {
     }
   }
 
+  /**
+   * This member has denied a pre-vote. If it has no leader and the longer log, it does not wait for
+   * the sender, which may have been chosen to campaign first.
+   */
+  void preVoteDenied(PreVoteRequest request) {
+    if (!mayHaveLeader()
+        && state.role() == Role.FOLLOWER
+        && !isUpToDate(request.lastLogTerm(), request.lastLogIndex())) {
+      campaignSoon();
+    }
+  }
+
   /** Sets whether this member is quiescent; then it assumes that its leader is alive. */
   void setQuiescent(boolean on) {
     quiescent = on;

@@ -311,7 +311,9 @@ final class Raft {
     learnCommit(fromServerId, request.lastLogTerm(), request.lastLogIndex(), request.commitIndex());
     PreVoteResponse answer = election.answer(fromServerId, request);
     state.send(fromServerId, answer);
-    if (answer.accepted() && election.defersTo(fromServerId)) {
+    if (!answer.accepted()) {
+      election.preVoteDenied(request);
+    } else if (election.defersTo(fromServerId)) {
       roles.abandonPreVote();
     }
     if (leadership() != null && state.membership().isVoter(fromServerId)) {

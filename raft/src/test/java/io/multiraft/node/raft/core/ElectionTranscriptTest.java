@@ -332,6 +332,55 @@ class ElectionTranscriptTest {
         """);
   }
 
+  /** Server 1 has led and is gone; its last entry has reached only this follower. */
+  private static Scenario withLastEntryOn(int follower) {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.propose(1, 1);
+    s.deliver(1, follower);
+    s.isolate(1);
+    s.deliverAll();
+    return s;
+  }
+
+  @Test
+  void memberDoesNotWaitForCandidateWithShorterLog() {
+    Scenario s = withLastEntryOn(3);
+    s.leaderEnded(3);
+    s.leaderEnded(2);
+    s.timeout(2);
+    s.deliverAll();
+
+    s.pass(Scenario.HEARTBEAT);
+    s.tickIfDue(3);
+    s.deliverAll();
+
+    assertThat(s.core(3).role()).isEqualTo(Role.LEADER);
+  }
+
+  @Test
+  void candidateWithShorterLogDoesNotHurryMemberThatHasLeader() {
+    Scenario s = withLastEntryOn(3);
+    long deadlineNanos = s.core(3).nextDeadlineNanos();
+    s.leaderEnded(2);
+    s.timeout(2);
+    s.deliverAll();
+
+    assertThat(s.core(3).nextDeadlineNanos()).isEqualTo(deadlineNanos);
+  }
+
+  @Test
+  void memberWaitsForCandidateThatCanWin() {
+    Scenario s = withLastEntryOn(2);
+    s.leaderEnded(3);
+    s.leaderEnded(2);
+    long deadlineNanos = s.core(3).nextDeadlineNanos();
+    s.timeout(2);
+    s.deliver(2, 3);
+
+    assertThat(s.core(3).nextDeadlineNanos()).isEqualTo(deadlineNanos);
+  }
+
   @Test
   void newGroupAsksForVotesAfterOneHeartbeat() {
     assertThat(Scenario.of(3).core(2).nextDeadlineNanos()).isEqualTo(Scenario.HEARTBEAT.toNanos());
