@@ -226,7 +226,7 @@ final class SegmentPurger {
 
   /** Returns the groups that need the oldest segment; none while the log is within its bound. */
   private List<Integer> pinningGroups() {
-    if (!isAtBound()) {
+    if (inOrder.size() < 2 || !isAtBound()) { // on a tiny disk the bound is 0
       return List.of();
     }
     return state.segmentContents(oldest().header().baseOffset()).entries().entrySet().stream()

@@ -119,6 +119,19 @@ class LogBoundTest {
     }
   }
 
+  /** A disk that is no larger than the reserve leaves the log a bound of 0. */
+  @Test
+  void onlySegmentIsNeverAskedFor() throws Exception {
+    segments = 0;
+    files.usableBytes(RESERVE_BYTES - 1);
+    try (NodeLog log = open(1)) {
+      write(log, groups.get(1)); // as a new leader does
+      checkSpace(log);
+
+      assertThat(asked).isEmpty();
+    }
+  }
+
   /** Writes are refused then, so that no new segment would give the occasion. */
   @Test
   void asksAgainWhileSpaceIsLow() throws Exception {
