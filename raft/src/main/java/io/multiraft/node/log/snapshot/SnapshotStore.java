@@ -66,22 +66,18 @@ public final class SnapshotStore {
 
   private void load() throws IOException {
     DurableFiles.deleteLeftovers(files, directory);
-    boolean deleted = false;
     for (String file : files.list(directory)) {
       Optional<SnapshotName> name = SnapshotName.parse(file);
       if (name.isPresent()) {
         add(name.get());
       } else if (file.endsWith(SnapshotName.PART_SUFFIX)) {
         files.delete(directory.resolve(file));
-        deleted = true;
       }
     }
     for (int groupId : List.copyOf(byGroup.keySet())) {
-      deleted |= deleteOld(groupId);
+      deleteOld(groupId);
     }
-    if (deleted) {
-      files.syncDirectory(directory);
-    }
+    files.syncDirectory(directory); // a process that was killed may not have synced a new name
   }
 
   FileLayer files() {
@@ -253,16 +249,15 @@ public final class SnapshotStore {
     byGroup.put(name.groupId(), List.copyOf(names));
   }
 
-  private synchronized boolean deleteOld(int groupId) throws IOException {
+  private synchronized void deleteOld(int groupId) throws IOException {
     List<SnapshotName> names = byGroup.get(groupId);
     if (names.size() <= KEPT_SNAPSHOTS) {
-      return false;
+      return;
     }
     for (SnapshotName old : names.subList(KEPT_SNAPSHOTS, names.size())) {
       deleteFile(old);
     }
     byGroup.put(groupId, List.copyOf(names.subList(0, KEPT_SNAPSHOTS)));
-    return true;
   }
 
   private void deleteFile(SnapshotName name) throws IOException {

@@ -257,6 +257,28 @@ class SnapshotStoreTest {
     }
   }
 
+  /** The log may be compacted up to a snapshot that a start finds. */
+  @Test
+  void snapshotThatIsFoundAfterAKillSurvivesAPowerCut() throws Exception {
+    SplittableRandom random = new SplittableRandom(7);
+    boolean finished = false;
+    for (int cut = 1; !finished; cut++) {
+      SimulatedFiles files = new SimulatedFiles();
+      SnapshotStore store = open(files);
+      write(store, 1, Workload.snapshot(1, 1), new byte[] {1});
+      files.cutAt(cut, false);
+      finished =
+          catchThrowable(() -> write(store, 1, Workload.snapshot(2, 1), new byte[1])) == null;
+      SimulatedFiles restarted = files.afterKill();
+      long found = open(restarted).newest(1).orElseThrow().index();
+
+      for (int i = 0; i < 20; i++) {
+        SnapshotStore after = open(restarted.afterPowerCut(random));
+        assertThat(after.newest(1).orElseThrow().index()).as("cut %d", cut).isEqualTo(found);
+      }
+    }
+  }
+
   private static SnapshotStore open(SimulatedFiles files) throws IOException {
     files.createDirectories(DATA);
     return SnapshotStore.open(files, DATA, RESERVE_BYTES);
