@@ -92,7 +92,7 @@ public final class NodeLog implements AutoCloseable {
       throw e;
     }
     RecoveredState recovered = replay.recovered();
-    SegmentPurger purger = new SegmentPurger(segments, replay.state(), config.maxLogBytes());
+    SegmentPurger purger = new SegmentPurger(segments, replay.state(), config, tail.endOffset());
     long groupIndexIntervalBytes =
         Math.min(MAX_GROUP_INDEX_INTERVAL_BYTES, config.segmentBytes() / 8);
     LogWriter writer =

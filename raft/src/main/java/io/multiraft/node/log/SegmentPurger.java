@@ -42,6 +42,7 @@ final class SegmentPurger {
   private final Segments segments;
   private final LogState state;
   private final long maxLogBytes;
+  private final long segmentBytes;
   private final List<Segment> inOrder;
   private final SnapshotSchedule schedule;
 
@@ -53,6 +54,12 @@ final class SegmentPurger {
   private long askedSequence;
 
   private int askedGroups;
+
+  /** Where the log ended when it was opened. */
+  private final long startOffset;
+
+  /** See {@link #grownTo}; never reached once a segment has been filled. */
+  private long askAfterOffset;
 
   /** When space was last found low and groups were asked; empty if never. */
   private OptionalLong lowSpaceReportNanos = OptionalLong.empty();
@@ -71,10 +78,13 @@ final class SegmentPurger {
 
   private volatile Throwable deletionFailure;
 
-  SegmentPurger(Segments segments, LogState state, long maxLogBytes) {
+  SegmentPurger(Segments segments, LogState state, NodeLogConfig config, long startOffset) {
     this.segments = segments;
     this.state = state;
-    this.maxLogBytes = maxLogBytes;
+    this.maxLogBytes = config.maxLogBytes();
+    this.segmentBytes = config.segmentBytes();
+    this.startOffset = startOffset;
+    this.askAfterOffset = startOffset;
     this.inOrder = new ArrayList<>(segments.inOrder());
     this.schedule = new SnapshotSchedule(state, maxLogBytes);
   }
@@ -92,6 +102,7 @@ final class SegmentPurger {
   /** A new segment has started: the previous one is complete. */
   void segmentStarted(Segment next) {
     inOrder.add(next);
+    askAfterOffset = Long.MAX_VALUE;
     pinnedAtReleases = -1;
     List<Integer> pinning = pinningGroups();
     // While they become fewer, the others only wait their turn for a snapshot.
@@ -103,8 +114,18 @@ final class SegmentPurger {
     schedule.plan(oldest().header().baseOffset(), next.header().baseOffset(), smallTailBytes());
   }
 
-  /** The log has grown to this offset. */
+  /**
+   * The log has grown to this offset. Each start begins a segment, so a node that restarts often
+   * may never fill one. A log that is a segment beyond its bound therefore asks without that, each
+   * time that its growth since the start has doubled: at first the groups may not be ready.
+   */
   void grownTo(long endOffset) {
+    if (endOffset > askAfterOffset) {
+      askAfterOffset = endOffset + (endOffset - startOffset);
+      if (olderBytes() - segmentBytes >= maxLogBytes) {
+        askToRelease(pinningGroups(), false);
+      }
+    }
     schedule.askDue(endOffset, onPinnedSegment);
   }
 
@@ -220,8 +241,12 @@ final class SegmentPurger {
 
   /** Whether all segments but the newest have reached the log's bound. */
   boolean isAtBound() {
-    long newestBase = inOrder.get(inOrder.size() - 1).header().baseOffset();
-    return newestBase - oldest().header().baseOffset() >= maxLogBytes;
+    return olderBytes() >= maxLogBytes;
+  }
+
+  /** The size of all segments but the newest. */
+  private long olderBytes() {
+    return inOrder.get(inOrder.size() - 1).header().baseOffset() - oldest().header().baseOffset();
   }
 
   /** Returns the groups that need the oldest segment; none while the log is within its bound. */

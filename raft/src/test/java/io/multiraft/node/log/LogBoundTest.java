@@ -98,6 +98,40 @@ class LogBoundTest {
     }
   }
 
+  @Test
+  void logKeepsToItsBoundIfNoSegmentFillsBetweenRestarts() throws Exception {
+    for (int start = 0; start < 60; start++) {
+      try (NodeLog log = open(1)) {
+        write(log, groups.get(1));
+        asked.clear(); // the group is still starting
+        for (int i = 0; i < 7; i++) { // half a segment
+          writeToEachAndObey(log);
+        }
+      }
+    }
+
+    try (NodeLog log = open(1)) {
+      assertThat(log.metrics().segments()).isLessThanOrEqualTo(2 * (SEGMENTS + 2));
+    }
+  }
+
+  /** Else thousands of idle groups would take snapshots: nothing may be written again yet. */
+  @Test
+  void restartJustBeyondTheBoundAsksNobody() throws Exception {
+    try (NodeLog log = open(1)) {
+      while (log.durableOffset() < SEGMENTS * SEGMENT_BYTES) {
+        write(log, groups.get(1));
+      }
+    }
+    asked.clear();
+
+    try (NodeLog log = open(1)) {
+      write(log, groups.get(1));
+    }
+
+    assertThat(asked).isEmpty();
+  }
+
   /** Each start begins a segment. */
   @Test
   void restartsDoNotEnlargeTheLog() throws Exception {
