@@ -126,7 +126,9 @@ final class MessageSender {
 
   private void send(ServerConfig peer, RaftMessage.Request message) {
     if (message instanceof RaftMessage.AppendRequest && !nodes.health().isDiskResponsive()) {
-      return; // a node with a hung disk must lose its leaderships
+      // A node with a hung disk must lose its leaderships.
+      new SentMessage<>(executor, core, peer.serverId(), message).onFailure(true);
+      return;
     }
     if (message instanceof RaftMessage.QuiesceRequest && !nodes.health().isHealthy()) {
       return; // an unhealthy node sends no heartbeats for quiescent groups

@@ -31,12 +31,13 @@ class SentMessage<R extends RaftMessage.Request> extends GroupAction implements 
   @Override
   public final void onResponse(ResponseFrame frame) {
     if (frame.isRefusal()) {
-      return; // not from the member itself: neither a rejection nor a sign of life
+      undelivered(); // not from the member itself: neither a rejection nor a sign of life
+      return;
     }
     try {
       MessageFrames.toMessage(request, frame).ifPresent(this::answered);
     } catch (FrameException e) {
-      return; // malformed: the core retries by itself
+      undelivered(); // a malformed response says nothing
     }
   }
 
@@ -55,12 +56,24 @@ class SentMessage<R extends RaftMessage.Request> extends GroupAction implements 
   @Override
   public final void onFailure(boolean surelyNotSent) {
     if (surelyNotSent) {
-      return; // retried on the next tick; reporting it at once would spin while the peer is down
+      undelivered(); // not a lost connection: the core would retry at once while the peer is down
+      return;
     }
     executor.handleResponse(
         () -> {
           core.connectionLost(toServerId, executor.nanoTime());
           return true;
         });
+  }
+
+  /** The core repeats other requests by itself. */
+  private void undelivered() {
+    if (request instanceof RaftMessage.AppendRequest append && !append.entries().isEmpty()) {
+      executor.handleResponse(
+          () -> {
+            core.appendUndelivered(toServerId, append.correlation());
+            return false;
+          });
+    }
   }
 }

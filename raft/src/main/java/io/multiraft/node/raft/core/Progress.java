@@ -44,6 +44,10 @@ final class Progress {
   private long ackedCorrelation = Long.MIN_VALUE;
   private long ackedSentNanos;
   private long matchCorrelation;
+
+  /** Of a request whose entries did not reach the follower; counts while that is in flight. */
+  private long undeliveredCorrelation = Long.MIN_VALUE;
+
   private long announcedCommitIndex;
   private boolean snapshotRequested;
   private int snapshotFailures;
@@ -319,6 +323,13 @@ final class Progress {
     }
   }
 
+  /** The entries of this request did not reach the follower. */
+  void undelivered(long correlation) {
+    if (find(undeliveredCorrelation) < 0) {
+      undeliveredCorrelation = correlation;
+    }
+  }
+
   /** Requests may be lost: probes the follower's log again. */
   void probeAgain() {
     announcedCommitIndex = 0;
@@ -397,17 +408,22 @@ final class Progress {
   }
 
   /**
-   * Whether entries are unanswered although the follower has answered a request that was sent at
-   * least {@code gapNanos} after them. Unlike a timeout, this does not depend on how long responses
-   * take (as RFC 8985 for TCP).
+   * Whether the follower has answered a request that was sent at least {@code gapNanos} after
+   * undelivered entries, or after an unanswered probe without entries. Other entries may still wait
+   * for a slow link or disk, while heartbeats overtake them.
    */
   boolean hasSkippedEntries(long gapNanos) {
     for (int i = 0; i < inFlight.size(); i++) {
-      if (!isHeartbeat(i)) {
+      if (inFlight.get(i, CORRELATION) == undeliveredCorrelation || isEmptyProbe(i)) {
         return ackedSentNanos - inFlight.get(i, SENT_NANOS) >= gapNanos;
       }
     }
     return false;
+  }
+
+  private boolean isEmptyProbe(int sent) {
+    return !isHeartbeat(sent)
+        && inFlight.get(sent, LAST_INDEX) == inFlight.get(sent, PREVIOUS_INDEX);
   }
 
   /** Whether a heartbeat that was sent after this time is unanswered. */

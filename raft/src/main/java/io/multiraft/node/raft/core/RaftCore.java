@@ -303,6 +303,17 @@ public final class RaftCore {
   }
 
   /**
+   * Reports that an append with entries was not sent, or was refused before it reached the member.
+   * Otherwise the leader waits for its response for up to sixteen election timeouts. No Ready
+   * follows from it.
+   */
+  public void appendUndelivered(int serverId, long correlation) {
+    if (isLeader()) {
+      raft.leadership().replication().undelivered(serverId, correlation);
+    }
+  }
+
+  /**
    * Reports that the Ready with this sequence and all earlier ones are durable. Not needed for
    * Readys with nothing to persist.
    *

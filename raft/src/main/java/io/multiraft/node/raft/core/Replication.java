@@ -104,7 +104,7 @@ final class Replication {
         peers.remove(peer);
       }
     }
-    // Heartbeats overtake entries and need no sync, but not by this much.
+    // Not at once: a queue that was full needs time to drain.
     if (peer.hasSkippedEntries(config.electionTimeoutNanos() / 2)) {
       peer.probeAgain();
     }
@@ -173,6 +173,13 @@ final class Replication {
     Progress peer = peer(serverId);
     if (peer != null) {
       peer.probeAgain();
+    }
+  }
+
+  void undelivered(int serverId, long correlation) {
+    Progress peer = peer(serverId);
+    if (peer != null) {
+      peer.undelivered(correlation);
     }
   }
 

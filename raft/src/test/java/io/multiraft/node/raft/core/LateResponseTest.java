@@ -191,18 +191,82 @@ class LateResponseTest {
   }
 
   @Test
-  void lostEntriesAreRepeatedAfterHalfAnElectionTimeout() {
+  void undeliveredEntriesAreRepeatedAfterHalfAnElectionTimeout() {
     Scenario s = elected(2);
     s.propose(1, 1);
     s.loseAll();
+
+    assertThat(heartbeatsUntilLogsAreEqual(s)).isEqualTo(5);
+  }
+
+  @Test
+  void laterUndeliveredEntriesDoNotPostponeTheFirst() {
+    Scenario s = elected(2);
+    s.propose(1, 1);
+    s.loseAll();
+    s.heartbeat(1);
+    s.propose(1, 1);
+    s.loseAll();
+
+    assertThat(heartbeatsUntilLogsAreEqual(s)).isEqualTo(4);
+  }
+
+  @Test
+  void entriesThatAreUndeliveredAgainAreRepeatedAgain() {
+    Scenario s = elected(2);
+    s.propose(1, 1);
+    s.loseAll();
+    heartbeatsUntilLogsAreEqual(s);
+    s.propose(1, 1);
+    s.loseAll();
+
+    assertThat(heartbeatsUntilLogsAreEqual(s)).isEqualTo(5);
+  }
+
+  @Test
+  void entriesThatVanishAreRepeatedAfterSixteenElectionTimeouts() {
+    Scenario s = elected(2);
+    s.propose(1, 1);
+    s.loseUnnoticed();
+
+    assertThat(heartbeatsUntilLogsAreEqual(s)).isEqualTo(160);
+  }
+
+  /** As with a slow link, where entries wait behind those of other groups. */
+  @Test
+  void entriesAreNotRepeatedForSlowDisk() {
+    Scenario s = elected(2);
+    s.slowDisk(2);
+    s.propose(1, 1);
     s.fresh();
-    for (int i = 0; i < 4; i++) {
+
+    for (int i = 0; i < 100; i++) {
       s.heartbeat(1);
     }
+    s.sync(2);
+    s.deliverAll();
+
     assertThat(s.takes(APPEND)).isFalse();
+    assertThat(s.core(1).commitIndex()).isEqualTo(2);
+  }
 
-    s.heartbeat(1);
+  @Test
+  void probeWithoutEntriesIsRepeatedWithoutReport() {
+    Progress follower = new Progress(2, 5, 1, 0);
+    long gapNanos = 50;
+    follower.sentEntries(1, 4, 4, 0, 0, 0);
+    follower.sentHeartbeat(2, 0, gapNanos, 2);
 
-    assertThat(s.takes(APPEND)).isTrue();
+    follower.accepted(2, 0, gapNanos);
+
+    assertThat(follower.hasSkippedEntries(gapNanos)).isTrue();
+  }
+
+  private static int heartbeatsUntilLogsAreEqual(Scenario s) {
+    int count = 0;
+    for (; s.log(2).lastIndex() < s.log(1).lastIndex() && count < 1_000; count++) {
+      s.heartbeat(1);
+    }
+    return count;
   }
 }

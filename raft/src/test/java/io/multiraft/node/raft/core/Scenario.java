@@ -213,10 +213,23 @@ final class Scenario {
     for (Iterator<InFlight> all = network.iterator(); all.hasNext(); ) {
       InFlight message = all.next();
       if (message.to == to) {
-        lines.add("%d -> %d lost".formatted(message.from, to));
+        lose(message);
         all.remove();
       }
     }
+  }
+
+  /** The leader learns of entries that are lost, as from its runtime. */
+  private void lose(InFlight lost) {
+    lines.add("%d -> %d lost".formatted(lost.from, lost.to));
+    if (lost.message instanceof AppendRequest append && !append.entries().isEmpty()) {
+      core(lost.from).appendUndelivered(lost.to, append.correlation());
+    }
+  }
+
+  /** Loses all that is on its way now, and nobody is told. */
+  void loseUnnoticed() {
+    network.clear();
   }
 
   /** Loses the messages that hand leadership over. */
@@ -226,7 +239,7 @@ final class Scenario {
 
   private void deliver(InFlight message) {
     if (isolated.contains(message.to) || isolated.contains(message.from)) {
-      lines.add("%d -> %d lost".formatted(message.from, message.to));
+      lose(message);
     } else {
       with(message.to, core -> core.step(message.from, message.message, nowNanos));
     }

@@ -13,7 +13,7 @@ final class SimNetwork {
     void arrived(int from, int to, RaftMessage message);
 
     /** What one life of a member sent to another did not get there, and it is told so. */
-    void reportedLost(int from, int life, int to);
+    void reportedLost(int from, int life, int to, RaftMessage message);
   }
 
   private final SimWorld world;
@@ -47,7 +47,7 @@ final class SimNetwork {
     if (lost) {
       world.count(What.LOST);
       if (message instanceof RaftMessage.Request && world.chance(profile.lossReportedPercent())) {
-        clock.after(delayNanos(), () -> ends.reportedLost(from, life, to));
+        clock.after(delayNanos(), () -> ends.reportedLost(from, life, to, message));
       }
       return;
     }

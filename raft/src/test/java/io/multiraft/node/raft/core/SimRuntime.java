@@ -344,9 +344,15 @@ final class SimRuntime implements SimNetwork.Ends {
   }
 
   @Override
-  public void reportedLost(int from, int life, int to) {
+  public void reportedLost(int from, int life, int to, RaftMessage message) {
     SimMember member = world.member(from);
-    with(member, life, core -> core.connectionLost(to, now(member)));
+    if (message instanceof RaftMessage.AppendRequest append
+        && !append.entries().isEmpty()
+        && append.correlation() % 2 == 0) { // half of them
+      with(member, life, core -> core.appendUndelivered(to, append.correlation()));
+    } else {
+      with(member, life, core -> core.connectionLost(to, now(member)));
+    }
   }
 
   void read(SimMember member, long readId) {
