@@ -1,8 +1,11 @@
 package io.multiraft.node.port;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -45,5 +48,18 @@ public final class EventLoopGroups {
   /** Creates an unconnected channel for these event loops. */
   public static SocketChannel newChannel(EventLoopGroup loops) {
     return isEpoll(loops) ? new EpollSocketChannel() : new NioSocketChannel();
+  }
+
+  /**
+   * Limits what the kernel accepts for a connection beyond the bytes on their way. Returns false
+   * where that is not possible, as without epoll.
+   */
+  public static boolean limitUnsentBytes(Channel channel, int bytes) {
+    try {
+      return channel instanceof EpollSocketChannel
+          && channel.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, (long) bytes);
+    } catch (ChannelException closedOrUnsupported) {
+      return false;
+    }
   }
 }

@@ -9,6 +9,7 @@ import io.multiraft.node.raft.NodeRef;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,6 +44,10 @@ class UndeliveredEntriesTest {
     nodes.nodes.get(1).groups().add(spec);
     nodes.nodes.get(2).groups().add(spec);
     nodes.idle(30);
+    for (int node : List.of(2, 1)) { // a later leader does not know where the follower's log ends
+      member(node, 2).transferLeadership(OptionalInt.of(node));
+      nodes.idle(10);
+    }
     long term = term(2);
     nodes.nodes.get(3).groups().add(spec);
 

@@ -1,5 +1,6 @@
 package io.multiraft.node.port.shared;
 
+import io.multiraft.node.port.EventLoopGroups;
 import io.multiraft.node.port.NodeTransport;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.raft.NodeRef;
@@ -11,6 +12,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,6 +31,16 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   private static final int HELLO_TIMEOUT_MILLIS = 2_000;
   private static final int MAX_BODILESS_BYTES_BEFORE_WRITABLE = 2 << 20;
   private static final int SWEEP_MILLIS = 1_000;
+
+  /**
+   * For the channel's buffer, and again for the kernel's. Heartbeats cannot overtake the entries in
+   * these, and on a slow link would come too late.
+   */
+  private static final int MAX_UNSENT_BYTES = 128 << 10;
+
+  /** A fast link takes that many full buffers before other tasks of the event loop run. */
+  private static final int MAX_BUFFERS_AT_ONCE = 8;
+
   private static final long ANSWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** A Multiraft peer is sent another hello before this timeout ends, so it must answer. */
@@ -116,9 +128,18 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   }
 
   private void writeWaiting() {
+    for (int i = 0; i < MAX_BUFFERS_AT_ONCE; i++) {
+      if (!fillBufferAndFlush()) {
+        return;
+      }
+    }
+  }
+
+  /** Returns whether the channel's buffer became full. */
+  private boolean fillBufferAndFlush() {
     Outbound outbound = next();
     if (outbound == null) {
-      return;
+      return false;
     }
     long now = clock.getAsLong();
     if (sent.isEmpty()) {
@@ -135,10 +156,12 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
       }
     }
     sent.writeGathered(channel);
+    boolean full = !channel.isWritable();
     channel.flush();
     if (mistakenForNuRaft) {
       channel.close(); // its hello was lost: repeat it on a new connection
     }
+    return full;
   }
 
   /** A request that the peer would refuse must not close the connection, which all groups share. */
@@ -201,6 +224,11 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     if (!made.isActive()) {
       disconnected("closed at once"); // it was closed earlier, and there will be no other event
       return;
+    }
+    made.config()
+        .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_UNSENT_BYTES / 2, MAX_UNSENT_BYTES));
+    if (!EventLoopGroups.limitUnsentBytes(made, MAX_UNSENT_BYTES)) {
+      LOG.debug("Cannot limit the kernel's unsent bytes for {}", endpoint);
     }
     channel = made;
     decoder = fresh;
@@ -407,6 +435,9 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
 
   /** Receives responses and notices when the connection closes. */
   private final class Receiver extends ChannelInboundHandlerAdapter {
+    /** Each buffer that was not written fails on its own. */
+    private boolean failed;
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       if (context.channel() != channel) {
@@ -452,9 +483,10 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      if (state == State.READY || backoff.isUnused()) {
+      if (!failed && (state == State.READY || backoff.isUnused())) {
         LOG.warn("Connection to {} failed: {}", endpoint, cause.toString());
       }
+      failed = true;
       context.close();
     }
   }

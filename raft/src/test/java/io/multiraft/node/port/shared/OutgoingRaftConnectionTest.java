@@ -1,10 +1,17 @@
 package io.multiraft.node.port.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.multiraft.node.port.LateTransport;
+import io.multiraft.node.port.NodeTransport;
 import io.multiraft.node.port.PeerMeta;
 import io.multiraft.node.port.SocketTransport;
+import io.multiraft.node.raft.EntryType;
+import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.wire.FrameLimits;
 import io.multiraft.node.wire.Hello;
@@ -15,10 +22,15 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.util.concurrent.Future;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -31,6 +43,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.LoggerFactory;
 
 @Execution(ExecutionMode.CONCURRENT)
 class OutgoingRaftConnectionTest {
@@ -38,6 +51,7 @@ class OutgoingRaftConnectionTest {
   private static final int RETRY_MILLIS = 10;
   private static final int PING_CODE = 18;
   private static final int VOTE_CODE = 1;
+  private static final int APPEND_BYTES = 8 << 10;
 
   private final NodeRef peer = new NodeRef(2, new UUID(0, 2));
   private final RaftPeering peering =
@@ -142,6 +156,108 @@ class OutgoingRaftConnectionTest {
     }
   }
 
+  @Test
+  void voteWaitsBehindFewEntriesForPeerThatReadsSlowly() throws Exception {
+    assumeTrue(Epoll.isAvailable());
+    try (SocketTransport transport = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(new StoppedClock(transport), peering, RandomGenerator::getDefault);
+        ServerSocket server = new ServerSocket()) {
+      server.setReceiveBufferSize(32 << 10);
+      server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+      String endpoint = "127.0.0.1:" + server.getLocalPort();
+      try (Socket socket = acceptFullQueue(server, connections, endpoint)) {
+        transport.nextLoop().submit(() -> {}).get(); // the buffers have been filled
+        connections.send(endpoint, Optional.of(peer), 7, vote(), new Once());
+
+        int appendsBefore = 0;
+        while (readExtendedFrame(socket) != VOTE_CODE) {
+          appendsBefore++;
+        }
+
+        assertThat(appendsBefore * APPEND_BYTES).isLessThan(768 << 10);
+      }
+    }
+  }
+
+  @Test
+  void warnsOnceOfConnectionThatFailsWithUnwrittenEntries() throws Exception {
+    Logger logger = (Logger) LoggerFactory.getLogger(OutgoingRaftConnection.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.addAppender(log);
+    String endpoint;
+    try (SocketTransport transport = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(new StoppedClock(transport), peering, RandomGenerator::getDefault);
+        ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      endpoint = "127.0.0.1:" + server.getLocalPort();
+      Once last = new Once();
+      try (Socket socket = acceptFullQueue(server, connections, endpoint)) {
+        connections.send(endpoint, Optional.of(peer), 7, append(), last);
+        socket.setSoLinger(true, 0);
+      }
+      last.outcome.get(60, TimeUnit.SECONDS);
+    } finally {
+      logger.detachAppender(log);
+    }
+
+    synchronized (log) { // other tests log meanwhile
+      assertThat(log.list)
+          .map(ILoggingEvent::getFormattedMessage)
+          .filteredOn(line -> line.startsWith("Connection to " + endpoint + " failed"))
+          .hasSize(1);
+    }
+  }
+
+  /** With it, a connection neither probes nor gives up a peer that is silent. */
+  private record StoppedClock(NodeTransport sockets) implements NodeTransport {
+    @Override
+    public long nanoTime() {
+      return 0;
+    }
+
+    @Override
+    public Future<Channel> connect(
+        EventLoop loop, String host, int port, ChannelHandler initializer) {
+      return sockets.connect(loop, host, port, initializer);
+    }
+
+    @Override
+    public List<EventLoop> eachLoop() {
+      return sockets.eachLoop();
+    }
+
+    @Override
+    public EventLoop nextLoop() {
+      return sockets.nextLoop();
+    }
+
+    @Override
+    public void close() {
+      sockets.close();
+    }
+  }
+
+  /** Returns a connection on which the first of many more appends than fit has arrived. */
+  private Socket acceptFullQueue(ServerSocket server, PeerConnections connections, String endpoint)
+      throws Exception {
+    server.setSoTimeout(PATIENCE_MILLIS);
+    for (int i = 0; i < 2_000; i++) {
+      connections.send(endpoint, Optional.of(peer), 7, append(), new Once());
+    }
+    Socket socket = server.accept();
+    assertThat(readFrame(socket)).isEqualTo(PING_CODE);
+    socket.getOutputStream().write(answer(Hello.of(2, peer.incarnation(), 1, FrameLimits.DEFAULT)));
+    readExtendedFrame(socket);
+    return socket;
+  }
+
+  private static RequestFrame append() {
+    List<LogEntry> entries = List.of(LogEntry.of(1, EntryType.APP_LOG, new byte[APPEND_BYTES]));
+    return RequestFrame.legacy(MessageType.APPEND_ENTRIES_REQUEST, 1, 2, 1, 0, 0, 0, entries);
+  }
+
   /** Records what became of one request. */
   private static final class Once implements PeerResponse {
     final java.util.concurrent.CompletableFuture<String> outcome =
@@ -225,10 +341,9 @@ class OutgoingRaftConnectionTest {
     assertThat(withMeta.forNuRaftServer(granted)).isEqualTo(granted);
   }
 
-  /** Reads a request without a body that has a group id and a request id. */
+  /** Reads a whole request that has a group id and a request id, and returns its type. */
   private static int readExtendedFrame(Socket socket) throws Exception {
-    socket.setSoTimeout(PATIENCE_MILLIS);
-    return socket.getInputStream().readNBytes(66)[1];
+    return readFrame(socket, 66);
   }
 
   private static byte[] answer(Hello hello) {
@@ -241,8 +356,12 @@ class OutgoingRaftConnectionTest {
 
   /** Reads a whole legacy request and returns its type. */
   private static int readFrame(Socket socket) throws Exception {
+    return readFrame(socket, 54);
+  }
+
+  private static int readFrame(Socket socket, int headerBytes) throws Exception {
     socket.setSoTimeout(PATIENCE_MILLIS);
-    byte[] header = socket.getInputStream().readNBytes(54);
+    byte[] header = socket.getInputStream().readNBytes(headerBytes);
     int bodyBytes = ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getInt(42);
     socket.getInputStream().readNBytes(bodyBytes);
     return header[1];
