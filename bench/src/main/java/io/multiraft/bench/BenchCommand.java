@@ -183,9 +183,7 @@ public final class BenchCommand implements Callable<Integer> {
     List<String> names = new ArrayList<>(Sheet.ALL.stream().map(Sheet::name).toList());
     names.add(COLD_START);
     check("--only", only, names);
-    return only.isEmpty()
-        ? Sheet.ALL.stream().map(Sheet::inWholeRun).toList()
-        : Sheet.ALL.stream().filter(sheet -> only.contains(sheet.name())).toList();
+    return Sheet.chosen(only);
   }
 
   private List<SystemKind> kinds() {

@@ -52,11 +52,18 @@ record Sheet(
     this(name, request, groups, outstanding, 0, systems);
   }
 
+  /** The sheets with these names; without any, those of a whole run. */
+  static List<Sheet> chosen(List<String> names) {
+    return names.isEmpty()
+        ? ALL.stream().map(Sheet::inWholeRun).toList()
+        : ALL.stream().filter(sheet -> names.contains(sheet.name)).toList();
+  }
+
   /**
    * This sheet without what a whole run has no time for: nodes that serve etcd's API for many
    * groups need over a minute to warm up.
    */
-  Sheet inWholeRun() {
+  private Sheet inWholeRun() {
     Set<SystemKind> quick = EnumSet.copyOf(systems);
     if (groups > 1) {
       quick.remove(MULTIRAFT);

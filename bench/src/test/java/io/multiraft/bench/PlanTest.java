@@ -24,12 +24,13 @@ class PlanTest {
 
   @Test
   void wholeRunLeavesOutOnlyNodesWithManyGroups() {
-    List<Sheet> whole = Sheet.ALL.stream().map(Sheet::inWholeRun).toList();
+    List<Sheet> whole = Sheet.chosen(List.of());
 
     assertThat(whole)
         .filteredOn(sheet -> !Sheet.ALL.contains(sheet))
         .map(sheet -> sheet.name() + " " + sheet.systems())
         .containsExactly("thousand-1024 [LIBRARY]");
+    assertThat(Sheet.chosen(List.of("thousand-1024"))).hasSize(1).isSubsetOf(Sheet.ALL);
   }
 
   @Test
