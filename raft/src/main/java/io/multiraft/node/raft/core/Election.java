@@ -112,11 +112,13 @@ final class Election {
 
   /**
    * This member has denied a pre-vote. If it has no leader and the longer log, it does not wait for
-   * the sender, which may have been chosen to campaign first.
+   * the sender, which may have been chosen to campaign first. In a term without entries, it waits:
+   * another member may be about to win.
    */
   void preVoteDenied(PreVoteRequest request) {
     if (!mayHaveLeader()
         && state.role() == Role.FOLLOWER
+        && state.lastLogTerm() == state.term()
         && !isUpToDate(request.lastLogTerm(), request.lastLogIndex())) {
       campaignSoon();
     }

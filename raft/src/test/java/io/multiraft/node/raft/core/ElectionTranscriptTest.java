@@ -370,6 +370,19 @@ class ElectionTranscriptTest {
   }
 
   @Test
+  void candidateWithShorterLogDoesNotHurryMemberThatHasJustVoted() {
+    Scenario s = withLastEntryOn(3);
+    s.leaderEnded(3);
+    s.inject(1, 3, new VoteRequest(1, 2, 1, 2, 1, false));
+    long deadlineNanos = s.core(3).nextDeadlineNanos();
+    s.leaderEnded(2);
+    s.timeout(2);
+    s.deliver(2, 3);
+
+    assertThat(s.core(3).nextDeadlineNanos()).isEqualTo(deadlineNanos);
+  }
+
+  @Test
   void memberWaitsForCandidateThatCanWin() {
     Scenario s = withLastEntryOn(2);
     s.leaderEnded(3);
