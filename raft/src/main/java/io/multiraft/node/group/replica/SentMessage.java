@@ -35,7 +35,7 @@ class SentMessage<R extends RaftMessage.Request> extends GroupAction implements 
       return;
     }
     try {
-      MessageFrames.toMessage(request, frame).ifPresent(this::answered);
+      MessageFrames.toMessage(request, frame).ifPresentOrElse(this::answered, this::undelivered);
     } catch (FrameException e) {
       undelivered(); // a malformed response says nothing
     }

@@ -45,7 +45,7 @@ final class Progress {
   private long ackedSentNanos;
   private long matchCorrelation;
 
-  /** Of a request whose entries did not reach the follower; counts while that is in flight. */
+  /** Of the latest request whose entries did not arrive; counts while that is in flight. */
   private long undeliveredCorrelation = Long.MIN_VALUE;
 
   private long announcedCommitIndex;
@@ -325,9 +325,7 @@ final class Progress {
 
   /** The entries of this request did not reach the follower. */
   void undelivered(long correlation) {
-    if (find(undeliveredCorrelation) < 0) {
-      undeliveredCorrelation = correlation;
-    }
+    undeliveredCorrelation = Math.max(undeliveredCorrelation, correlation);
   }
 
   /** Requests may be lost: probes the follower's log again. */
@@ -408,22 +406,20 @@ final class Progress {
   }
 
   /**
-   * Whether the follower has answered a request that was sent at least {@code gapNanos} after
-   * undelivered entries, or after an unanswered probe without entries. Other entries may still wait
-   * for a slow link or disk, while heartbeats overtake them.
+   * Whether to probe again, because the follower has answered a request that was sent at least
+   * {@code gapNanos} after the oldest unanswered append. That alone shows no loss: heartbeats
+   * overtake entries that wait for a slow link or disk. So some entries must be undelivered, or the
+   * append is a probe without any.
    */
   boolean hasSkippedEntries(long gapNanos) {
     for (int i = 0; i < inFlight.size(); i++) {
-      if (inFlight.get(i, CORRELATION) == undeliveredCorrelation || isEmptyProbe(i)) {
-        return ackedSentNanos - inFlight.get(i, SENT_NANOS) >= gapNanos;
+      if (!isHeartbeat(i)) {
+        return ackedSentNanos - inFlight.get(i, SENT_NANOS) >= gapNanos
+            && (find(undeliveredCorrelation) >= 0
+                || inFlight.get(i, LAST_INDEX) == inFlight.get(i, PREVIOUS_INDEX));
       }
     }
     return false;
-  }
-
-  private boolean isEmptyProbe(int sent) {
-    return !isHeartbeat(sent)
-        && inFlight.get(sent, LAST_INDEX) == inFlight.get(sent, PREVIOUS_INDEX);
   }
 
   /** Whether a heartbeat that was sent after this time is unanswered. */

@@ -224,6 +224,24 @@ class LateResponseTest {
   }
 
   @Test
+  void undeliveredEntriesAreRepeatedAlthoughEarlierOnesArrivedAsProbe() {
+    Scenario s = elected(2);
+    s.slowDisk(2);
+    s.propose(1, 1);
+    s.loseUnnoticed();
+    s.connectionLost(1, 2);
+    s.deliver(1, 2); // the probe, which waits for the disk
+    s.timeout(1);
+    s.exchange(1, 2); // a heartbeat, after which the probe's entry is sent again
+    s.propose(1, 1);
+    s.loseAll();
+    s.sync(2);
+    s.deliverAll();
+
+    assertThat(heartbeatsUntilLogsAreEqual(s)).isEqualTo(5);
+  }
+
+  @Test
   void entriesThatVanishAreRepeatedAfterSixteenElectionTimeouts() {
     Scenario s = elected(2);
     s.propose(1, 1);
