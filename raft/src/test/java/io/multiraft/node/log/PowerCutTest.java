@@ -41,7 +41,7 @@ class PowerCutTest {
 
   /** Their workloads both purge segments and rewrite tails. */
   static LongStream seeds() {
-    return LongStream.of(1, 3, 5, 6).limit(EFFORT);
+    return LongStream.of(1, 3, 5, 7).limit(EFFORT);
   }
 
   @ParameterizedTest
