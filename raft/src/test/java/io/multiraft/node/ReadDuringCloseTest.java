@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.log.file.NioFileLayer;
+import io.multiraft.node.port.ForwardingTransport;
 import io.multiraft.node.port.NodeTransport;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.runtime.MultiraftNode;
@@ -126,26 +127,25 @@ class ReadDuringCloseTest {
     return "stopped";
   }
 
-  private static final class Observed implements NodeTransport {
-    private final NodeTransport sockets;
+  private static final class Observed extends ForwardingTransport {
     private volatile OptionalLong stoppedAt = OptionalLong.empty();
 
     Observed(NodeTransport sockets) {
-      this.sockets = sockets;
+      super(sockets);
     }
 
     void stopClock() {
-      stoppedAt = OptionalLong.of(sockets.nanoTime());
+      stoppedAt = OptionalLong.of(super.nanoTime());
     }
 
     @Override
     public long nanoTime() {
-      return stoppedAt.orElseGet(sockets::nanoTime);
+      return stoppedAt.orElseGet(super::nanoTime);
     }
 
     @Override
     public List<EventLoop> eachLoop() {
-      return sockets.eachLoop().stream().map(this::observed).toList();
+      return super.eachLoop().stream().map(this::observed).toList();
     }
 
     private EventLoop observed(EventLoop loop) {
@@ -170,18 +170,8 @@ class ReadDuringCloseTest {
     }
 
     @Override
-    public EventLoop nextLoop() {
-      return sockets.nextLoop();
-    }
-
-    @Override
     public Future<Channel> connect(EventLoop loop, String host, int port, ChannelHandler handler) {
       throw new UnsupportedOperationException("there are no peers");
-    }
-
-    @Override
-    public void close() {
-      sockets.close();
     }
   }
 }

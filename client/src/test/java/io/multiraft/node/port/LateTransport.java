@@ -5,22 +5,20 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Hands its first connection over when that has ended already. */
-public final class LateTransport implements NodeTransport {
-  private final NodeTransport transport;
+public final class LateTransport extends ForwardingTransport {
   private final AtomicBoolean connected = new AtomicBoolean();
 
   public LateTransport(NodeTransport transport) {
-    this.transport = transport;
+    super(transport);
   }
 
   @Override
   public Future<Channel> connect(
       EventLoop loop, String host, int port, ChannelHandler initializer) {
-    Future<Channel> connecting = transport.connect(loop, host, port, initializer);
+    Future<Channel> connecting = super.connect(loop, host, port, initializer);
     if (connected.getAndSet(true)) {
       return connecting;
     }
@@ -35,25 +33,5 @@ public final class LateTransport implements NodeTransport {
                   closed -> loop.execute(() -> loop.execute(() -> late.setSuccess(channel))));
         });
     return late;
-  }
-
-  @Override
-  public List<EventLoop> eachLoop() {
-    return transport.eachLoop();
-  }
-
-  @Override
-  public EventLoop nextLoop() {
-    return transport.nextLoop();
-  }
-
-  @Override
-  public long nanoTime() {
-    return transport.nanoTime();
-  }
-
-  @Override
-  public void close() {
-    transport.close();
   }
 }

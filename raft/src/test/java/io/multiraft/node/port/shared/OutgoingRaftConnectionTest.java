@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.multiraft.node.port.ForwardingTransport;
 import io.multiraft.node.port.LateTransport;
 import io.multiraft.node.port.NodeTransport;
 import io.multiraft.node.port.PeerMeta;
@@ -22,12 +23,9 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.util.concurrent.Future;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -211,31 +209,14 @@ class OutgoingRaftConnectionTest {
   }
 
   /** With it, a connection neither probes nor gives up a peer that is silent. */
-  private record StoppedClock(NodeTransport sockets) implements NodeTransport {
+  private static final class StoppedClock extends ForwardingTransport {
+    StoppedClock(NodeTransport sockets) {
+      super(sockets);
+    }
+
     @Override
     public long nanoTime() {
       return 0;
-    }
-
-    @Override
-    public Future<Channel> connect(
-        EventLoop loop, String host, int port, ChannelHandler initializer) {
-      return sockets.connect(loop, host, port, initializer);
-    }
-
-    @Override
-    public List<EventLoop> eachLoop() {
-      return sockets.eachLoop();
-    }
-
-    @Override
-    public EventLoop nextLoop() {
-      return sockets.nextLoop();
-    }
-
-    @Override
-    public void close() {
-      sockets.close();
     }
   }
 
