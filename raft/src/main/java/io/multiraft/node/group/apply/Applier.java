@@ -153,9 +153,9 @@ public final class Applier {
   }
 
   /** How long the current batch has been running, 0 if none. Any thread. */
-  public long applyingNanos(long nowNanos) {
+  public long applyingNanos() {
     long since = applyingSinceNanos;
-    return since == 0 ? 0 : nowNanos - since;
+    return since == 0 ? 0 : pools.nanoTime().getAsLong() - since;
   }
 
   /** Serves reads once this index is applied; only the first call has an effect. */
@@ -329,7 +329,7 @@ public final class Applier {
     }
     run(
         pools.apply(),
-        () -> batches.apply(to, last, commands),
+        () -> batches.apply(to, last, commands, pools.nanoTime().getAsLong()),
         results -> {
           batches.adjustSize(commands.size());
           batchApplied(slice, commands, results);
@@ -344,7 +344,7 @@ public final class Applier {
       if (!quick.allow(to, commands)) {
         return false;
       }
-      results = batches.apply(to, applied.index() + slice.size(), commands);
+      results = batches.apply(to, applied.index() + slice.size(), commands, applyingSinceNanos);
     } catch (Throwable t) {
       Throwable cause = FatalErrors.rethrowIfFatal(t);
       busy = true;

@@ -79,11 +79,12 @@ final class BatchApplier {
    * Applies the commands of a batch. On a worker or the event loop, one batch at a time.
    *
    * @param lastIndex where the batch ends
+   * @param beganNanos from when its duration counts
    * @return their results
    */
-  List<byte[]> apply(StateMachineRef ref, long lastIndex, List<CommittedEntry> commands) {
+  List<byte[]> apply(
+      StateMachineRef ref, long lastIndex, List<CommittedEntry> commands, long beganNanos) {
     StateMachine to = ref.machine();
-    long began = nanoTime.getAsLong();
     List<byte[]> results = commands.isEmpty() ? List.of() : to.apply(commands);
     if (results.size() != commands.size() || hasNull(results)) {
       throw new IllegalStateException(
@@ -97,7 +98,7 @@ final class BatchApplier {
       ref.disk().get().applied(commands);
     }
     window = hash.applied(lastIndex, commands, results, to).orElse(null);
-    lastNanos = nanoTime.getAsLong() - began;
+    lastNanos = nanoTime.getAsLong() - beganNanos;
     return results;
   }
 

@@ -53,6 +53,7 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   private final Queue<LoopMember> waiting = new ArrayDeque<>();
   private final LongAdder longSlices = new LongAdder();
   private final Prefetcher prefetcher = new Prefetcher();
+  private final Runnable afterSync = this::beginStep;
 
   /** Gets what the groups persist in the current turn, or the next. */
   private Batch batch;
@@ -63,8 +64,10 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   /** A turn has failed, and what its groups had staged is lost. */
   private boolean writesLost;
 
-  /** Time after the last action of this turn, so that the clock is read once per action. */
-  private long turnNanos;
+  /** See {@link #stepNanos}. */
+  private long stepNanos;
+
+  private long sliceStartNanos;
 
   /** Duration of the turns since the loop last handled its sockets and timers. */
   private long busyNanos;
@@ -87,10 +90,11 @@ public final class GroupEventLoop implements DurableCallback.Loop {
       Consumer<Throwable> onFatal) {
     this.loop = loop;
     this.log = log;
-    this.batch = new Batch(loop);
+    this.batch = new Batch(loop).onDurable(afterSync);
     this.onFatal = onFatal;
     this.clock = clock;
     this.lastTurnNanos = clock.getAsLong();
+    this.stepNanos = lastTurnNanos;
     this.timers =
         new TimerQueue(loop, clock, Math.max(1, heartbeatNanos / TIMER_STEPS_PER_HEARTBEAT));
     this.electionLimiter = new ElectionLimiter(this, ELECTION_HEARTBEATS * heartbeatNanos);
@@ -125,6 +129,16 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   /** The node's clock. Any thread. */
   public long nanoTime() {
     return clock.getAsLong();
+  }
+
+  /**
+   * The node's clock when the current action began, without the cost of reading it again. Leases
+   * rely on this time not being before the action was added. In {@link LoopMember#collect} that
+   * holds for all actions that have run, and in {@link LoopMember#durable} for the end of the sync.
+   * Anywhere else it may be of any age.
+   */
+  public long stepNanos() {
+    return stepNanos;
   }
 
   /** When the loop last made progress, by the node's clock; now, if called on the loop. */
@@ -233,7 +247,7 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   }
 
   private void schedule() {
-    if (scheduled.compareAndSet(false, true)) {
+    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
       try {
         loop.execute(this::turn);
       } catch (RejectedExecutionException e) {
@@ -274,15 +288,16 @@ public final class GroupEventLoop implements DurableCallback.Loop {
     scheduled.set(false);
     inTurn = true;
     turns++;
-    turnNanos = clock.getAsLong();
-    long startNanos = turnNanos;
-    long endNanos = turnNanos + MAX_TURN_NANOS;
+    long startNanos = beginStep();
+    long endNanos = startNanos + MAX_TURN_NANOS;
+    sliceStartNanos = startNanos;
     try {
       serve(endNanos);
       collect(endNanos);
+      nextSlice();
       if (!batch.isEmpty()) {
         Batch filled = batch;
-        batch = filled.next();
+        batch = filled.next().onDurable(afterSync);
         prefetcher.batchSubmitted();
         if (!writesLost) { // else the log would have a gap
           log.submit(filled);
@@ -293,7 +308,7 @@ public final class GroupEventLoop implements DurableCallback.Loop {
       onFatal.accept(t);
     } finally {
       inTurn = false;
-      busyNanos += turnNanos - startNanos;
+      busyNanos += stepNanos - startNanos;
     }
     if (queued.peek() != null || !dirty.isEmpty()) {
       schedule();
@@ -329,31 +344,36 @@ public final class GroupEventLoop implements DurableCallback.Loop {
 
   /** Checked after each group; a minimum of groups per turn guarantees progress after a pause. */
   private boolean isTurnOver(int groupsDone, long endNanos) {
-    return groupsDone >= MIN_GROUPS_PER_TURN && turnNanos - endNanos >= 0;
+    return groupsDone >= MIN_GROUPS_PER_TURN && stepNanos - endNanos >= 0;
   }
 
   private void serve(Inbox inbox) {
-    long startNanos = turnNanos;
-    int actions = 0;
-    for (GroupAction action = inbox.poll(); action != null; action = inbox.poll()) {
+    boolean more = inbox.hasAction(); // always before the clock is read
+    nextSlice();
+    for (int actions = 1; more; actions++) {
       try {
-        action.run();
+        inbox.poll().run();
       } catch (Throwable t) { // stops only this group
         inbox.group().crashed(FatalErrors.rethrowIfFatal(t));
       }
-      if (++actions == MAX_ACTIONS_PER_SLICE || isSliceOver(startNanos)) {
-        return;
-      }
+      more =
+          actions < MAX_ACTIONS_PER_SLICE
+              && inbox.hasAction()
+              && beginStep() - sliceStartNanos < MAX_SLICE_NANOS;
     }
   }
 
-  private boolean isSliceOver(long startNanos) {
-    turnNanos = clock.getAsLong();
-    boolean over = turnNanos - startNanos >= MAX_SLICE_NANOS;
-    if (over) {
+  private long beginStep() {
+    stepNanos = clock.getAsLong();
+    return stepNanos;
+  }
+
+  /** One reading of the clock ends a group's slice and begins that of the next. */
+  private void nextSlice() {
+    if (beginStep() - sliceStartNanos >= MAX_SLICE_NANOS) {
       longSlices.increment();
     }
-    return over;
+    sliceStartNanos = stepNanos;
   }
 
   /** Collects the groups that were marked outside of their own actions. */
@@ -362,6 +382,7 @@ public final class GroupEventLoop implements DurableCallback.Loop {
     for (int collected = 0; !dirty.isEmpty() && !isTurnOver(collected, endNanos); ) {
       LoopMember group = dirty.remove();
       if (group.inbox().isDirty()) { // else it was collected after its actions
+        nextSlice();
         collect(group);
         collected++;
       }
@@ -370,7 +391,6 @@ public final class GroupEventLoop implements DurableCallback.Loop {
 
   private void collect(LoopMember group) {
     group.inbox().clearDirty();
-    long startNanos = turnNanos;
     try {
       long sequence = group.collect();
       if (sequence != LoopMember.ENDED) { // else its tombstone may be in the log already
@@ -379,7 +399,6 @@ public final class GroupEventLoop implements DurableCallback.Loop {
     } catch (Throwable t) {
       group.crashed(FatalErrors.rethrowIfFatal(t));
     }
-    isSliceOver(startNanos);
   }
 
   private void persist(LoopMember group, long sequence) {

@@ -123,6 +123,11 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
     waiting = false;
   }
 
+  /** Whether {@link #poll} will return an action. */
+  boolean hasAction() {
+    return first != null || added != null;
+  }
+
   /** Removes and returns the next action, null if there is none. */
   GroupAction poll() {
     GroupAction next = first == null && added != null ? take() : first;
@@ -179,7 +184,7 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   /** Ends a slice of the group; returns whether it must be queued again. */
   boolean endSlice() {
     inSlice = false;
-    if (first != null || added != null) {
+    if (hasAction()) {
       return true;
     }
     queued = 0;

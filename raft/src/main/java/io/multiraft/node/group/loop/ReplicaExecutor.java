@@ -40,6 +40,11 @@ public final class ReplicaExecutor {
     return loop.nanoTime();
   }
 
+  /** See {@link GroupEventLoop#stepNanos}. Only in an action. */
+  public long stepNanos() {
+    return loop.stepNanos();
+  }
+
   /** Runs an action and then handles the core's Readys, unless the replica has stopped. */
   public void execute(Runnable action) {
     execute(action, stoppedAlready -> {});

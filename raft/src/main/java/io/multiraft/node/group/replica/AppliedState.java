@@ -46,7 +46,7 @@ final class AppliedState implements Applier.Outcome {
   }
 
   private final RaftCore core;
-  private final ReplicaExecutor executor;
+
   private final Listener listener;
   @Prefetched private final Applier applier;
   private final CorruptionChecker corruptionChecker;
@@ -68,7 +68,6 @@ final class AppliedState implements Applier.Outcome {
       ReplicaContext context,
       Listener listener) {
     this.core = core;
-    this.executor = executor;
     this.listener = listener;
     this.usage = new UsageCounters(group.log().lastIndex(), loop);
     int groupId = group.groupId();
@@ -117,7 +116,7 @@ final class AppliedState implements Applier.Outcome {
    * refused. Any thread.
    */
   boolean isStuck() {
-    return applier.applyingNanos(executor.nanoTime()) > WorkerPools.STUCK_NANOS;
+    return applier.applyingNanos() > WorkerPools.STUCK_NANOS;
   }
 
   /**

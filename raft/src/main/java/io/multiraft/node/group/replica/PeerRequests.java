@@ -76,7 +76,7 @@ final class PeerRequests {
       core.config().server(sourceId).ifPresent(peer -> peers.reconnect(peer.endpoint()));
     }
     core.setCommitsAwaited(state.applier().machine().isWatched());
-    core.step(sourceId, message, executor.nanoTime());
+    core.step(sourceId, message, executor.stepNanos());
     if (message instanceof RaftMessage.PriorityRequest) {
       status.priorityChanged();
     }

@@ -335,7 +335,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     if (executor.isStopped()) {
       return lifecycle.hasReleasedLog() ? ENDED : 0;
     }
-    long now = loop.nanoTime();
+    long now = loop.stepNanos();
     if (executor.takeGathered()) {
       calls.propose(now);
     }
@@ -395,7 +395,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     if (executor.isStopped()) {
       return;
     }
-    boolean newsFollow = core.persisted(sequence, loop.nanoTime());
+    boolean newsFollow = core.persisted(sequence, loop.stepNanos());
     messenger.durable(sequence);
     state.durable();
     if (newsFollow) {

@@ -71,7 +71,7 @@ final class ReplicaRequests implements RaftGroupDispatcher.Handler {
       nuRaftFlags.observe(request);
     }
     if (ClientRequests.isClientRequest(request)) {
-      clientRequests.handle(request, responder, loop.nanoTime() + timeoutNanos);
+      clientRequests.handle(request, responder, loop.stepNanos() + timeoutNanos);
       loop.markWaiting(group);
       loop.markDirty(group);
     } else if (ClientQueries.isClientQuery(request)) {

@@ -48,7 +48,7 @@ class SentMessage<R extends RaftMessage.Request> extends GroupAction implements 
 
   @Override
   protected final void run() {
-    if (!executor.isStopped() && core.step(toServerId, response, executor.nanoTime())) {
+    if (!executor.isStopped() && core.step(toServerId, response, executor.stepNanos())) {
       executor.markDirty();
     }
   }
