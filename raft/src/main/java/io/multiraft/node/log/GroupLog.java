@@ -32,7 +32,12 @@ public final class GroupLog implements MemberLog {
   @Prefetched(afterSync = true)
   private final EntryIndex entryIndex = new EntryIndex();
 
-  @Prefetched private final List<StagedWrite> staged = new ArrayList<>(0);
+  /** Null if nothing is staged. Mostly there is nothing else, and no list has to be loaded. */
+  private StagedWrite lastStaged;
+
+  /** What was staged before it; null if there is nothing. */
+  private List<StagedWrite> earlierStaged;
+
   private SnapshotMeta snapshot;
   private long nextAppendId;
   private volatile long oldestReadOffset;
@@ -110,7 +115,7 @@ public final class GroupLog implements MemberLog {
       return;
     }
     long termBefore = term(keepFromIndex - 1);
-    staged.add(
+    addStaged(
         StagedWrite.Housekeeping.of(
             new Compaction(groupId, false, keepFromIndex, termBefore, newest)));
     snapshot = newest;
@@ -130,10 +135,10 @@ public final class GroupLog implements MemberLog {
       all.addAll(
           entries(firstIndex() + all.size(), lastIndex(), Long.MAX_VALUE, Integer.MAX_VALUE));
     }
-    staged.add(
+    addStaged(
         StagedWrite.Housekeeping.of(
             new TailRewritten(groupId, firstIndex(), entryIndex.previousTerm())));
-    staged.add(new StagedEntries(this, firstIndex(), nextAppendId, all, true));
+    addStaged(new StagedEntries(this, firstIndex(), nextAppendId, all, true));
     truncate(firstIndex());
     for (LogEntry entry : all) {
       entryIndex.append(entry.term(), entry.type(), ~nextAppendId++);
@@ -149,7 +154,7 @@ public final class GroupLog implements MemberLog {
   /** Whether there is something to add to a batch. */
   @Override
   public boolean hasStaged() {
-    return hardStateStaged || !staged.isEmpty();
+    return hardStateStaged || lastStaged != null;
   }
 
   @Override
@@ -227,7 +232,7 @@ public final class GroupLog implements MemberLog {
               .formatted(groupId, entries.size(), fromIndex, lastIndex(), hardState.commitIndex()));
     }
     truncate(fromIndex);
-    staged.add(new StagedEntries(this, fromIndex, nextAppendId, List.copyOf(entries), false));
+    addStaged(new StagedEntries(this, fromIndex, nextAppendId, List.copyOf(entries), false));
     for (int i = 0; i < entries.size(); i++) {
       LogEntry entry = entries.get(i);
       entryIndex.append(entry.term(), entry.type(), ~nextAppendId++);
@@ -242,7 +247,7 @@ public final class GroupLog implements MemberLog {
           "group %d: snapshot %d cannot replace the newer snapshot %d"
               .formatted(groupId, newest.index(), snapshot.index()));
     }
-    staged.add(
+    addStaged(
         StagedWrite.Housekeeping.of(
             new Compaction(groupId, true, newest.index() + 1, newest.term(), newest)));
     snapshot = newest;
@@ -266,17 +271,28 @@ public final class GroupLog implements MemberLog {
   }
 
   void stageCreation(LifecycleRecord.GroupCreated creation) {
-    staged.add(StagedWrite.Lifecycle.of(creation));
+    addStaged(StagedWrite.Lifecycle.of(creation));
+  }
+
+  private void addStaged(StagedWrite write) {
+    if (lastStaged != null) {
+      earlierStaged = earlierStaged == null ? new ArrayList<>() : earlierStaged;
+      earlierStaged.add(lastStaged);
+    }
+    lastStaged = write;
   }
 
   /** Moves what is staged; the hard state last, since it may refer to the entries. */
   void moveStagedTo(List<StagedWrite> batch) {
-    StagedWrite last = null;
-    for (int i = 0; i < staged.size(); i++) {
-      last = staged.get(i);
-      batch.add(last);
+    if (earlierStaged != null) {
+      batch.addAll(earlierStaged);
+      earlierStaged = null;
     }
-    staged.clear();
+    StagedWrite last = lastStaged;
+    if (last != null) {
+      batch.add(last);
+      lastStaged = null;
+    }
     if (hardStateStaged && last instanceof StagedEntries entries) {
       entries.followedBy(hardState);
     } else if (hardStateStaged) {

@@ -38,6 +38,9 @@ final class PrefetchBatch {
   void load() {
     long sum = 0;
     for (int i = 0; i < size; i++) {
+      sum += sets[i].loadLength();
+    }
+    for (int i = 0; i < size; i++) {
       sum += sets[i].loadReferences(afterSync);
     }
     for (int i = 0; i < size; i++) {

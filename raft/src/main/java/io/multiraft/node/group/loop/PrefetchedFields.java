@@ -25,8 +25,8 @@ final class PrefetchedFields {
   private PrefetchedFields() {}
 
   /**
-   * Returns these objects, and after them those that they lead to. Elements of a list count if they
-   * have marked fields themselves.
+   * Returns these objects, and after them those that they lead to. Elements of an array count;
+   * those of a list only if they have marked fields themselves.
    */
   static List<Object> follow(List<Object> from, boolean onlyAfterSync) {
     List<Object> found = new ArrayList<>(from);
@@ -35,7 +35,11 @@ final class PrefetchedFields {
       if (owner instanceof StateMachine) {
         continue; // the program's class: its fields may have types that cannot be loaded
       }
-      if (owner instanceof List<?> list) {
+      if (owner instanceof Object[] array) {
+        for (Object element : array) {
+          add(element, found);
+        }
+      } else if (owner instanceof List<?> list) {
         for (Object element : list) {
           if (!MARKED.get(element.getClass()).isEmpty()) {
             add(element, found);

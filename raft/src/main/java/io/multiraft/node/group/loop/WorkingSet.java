@@ -34,6 +34,11 @@ final class WorkingSet {
     return afterSync ? afterSyncCount : objects.length;
   }
 
+  /** Loads this object and the beginning of its array. */
+  int loadLength() {
+    return objects.length;
+  }
+
   /** Loads the array of objects. */
   int loadReferences(boolean afterSync) {
     int nulls = 0;

@@ -61,6 +61,9 @@ final class MessageSender {
 
   private ClusterConfig config;
 
+  /** The other members in that configuration. */
+  @Prefetched private ServerConfig[] others;
+
   /** Current and recently removed members, by server id. */
   private final Map<Integer, ServerConfig> knownServers = new HashMap<>();
 
@@ -113,12 +116,15 @@ final class MessageSender {
         knownServers.clear();
       }
       now.servers().forEach(server -> knownServers.put(server.serverId(), server));
+      others =
+          now.servers().stream()
+              .filter(server -> server.serverId() != serverId)
+              .toArray(ServerConfig[]::new);
       config = now;
     }
-    List<ServerConfig> servers = now.servers();
-    for (int i = 0; i < servers.size(); i++) {
-      if (servers.get(i).serverId() == id) {
-        return servers.get(i);
+    for (ServerConfig other : others) {
+      if (other.serverId() == id) {
+        return other;
       }
     }
     return knownServers.get(id);

@@ -107,7 +107,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   }
 
   private void scheduleDrain() {
-    if (drainScheduled.compareAndSet(false, true)) {
+    if (!drainScheduled.get() && drainScheduled.compareAndSet(false, true)) {
       loop.execute(this::drain);
     }
   }

@@ -41,7 +41,7 @@ final class ResponseWriter<S extends MpscQueue.Node<S>> implements Runnable {
   /** Submits a response, once. Any thread. */
   void submit(S answer) {
     submitted.add(answer);
-    if (scheduled.compareAndSet(false, true)) {
+    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
       channel.eventLoop().execute(this);
     }
   }

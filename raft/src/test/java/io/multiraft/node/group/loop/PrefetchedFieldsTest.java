@@ -65,4 +65,12 @@ class PrefetchedFieldsTest {
     assertThat(PrefetchedFields.follow(List.of(group), false))
         .containsExactly(group, group.marked, part);
   }
+
+  @Test
+  void takesAllElementsOfAnArray() {
+    group.marked = new String[] {"a member", null};
+
+    assertThat(PrefetchedFields.follow(List.of(group), false))
+        .containsExactly(group, group.marked, "a member");
+  }
 }
