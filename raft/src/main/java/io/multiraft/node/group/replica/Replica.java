@@ -465,7 +465,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   @Override
   public void restored(long index) {
     calls.restored(index);
-    snapshots.applied(List.of());
+    snapshots.restored();
     status.applied(index, state.stateMachineStatus());
     refreshStatus();
   }

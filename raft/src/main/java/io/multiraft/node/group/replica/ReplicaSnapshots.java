@@ -110,13 +110,18 @@ final class ReplicaSnapshots {
     }
   }
 
-  /** Counts applied commands; the list is empty after a restore. */
+  /** Counts applied commands. */
   void applied(List<CommittedEntry> commands) {
     long bytes = 0;
     for (int i = 0; i < commands.size(); i++) {
       bytes += commands.get(i).payload().length;
     }
     creator.applied(bytes);
+  }
+
+  /** The state machine was restored. */
+  void restored() {
+    creator.restored();
   }
 
   /** Takes a snapshot now; completes with the index of the newest one. */

@@ -111,6 +111,12 @@ public final class SnapshotCreator implements SnapshotCallback {
     beginIfDue();
   }
 
+  /** The state machine has the durable state, and applies the commands after it anew. */
+  public void restored() {
+    bytesSince = 0;
+    beginIfDue();
+  }
+
   /** Callers may still wait for a state machine that is being restored. */
   private void beginIfDue() {
     long index = applier.appliedIndex();

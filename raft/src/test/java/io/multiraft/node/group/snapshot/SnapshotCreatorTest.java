@@ -193,6 +193,19 @@ class SnapshotCreatorTest {
     assertThat(done).isCompletedWithValue(4L);
   }
 
+  @Test
+  void bytesFromBeforeRestoreDoNotMakeSnapshotDue() {
+    commit(1);
+    settle();
+    creator.applied(CONFIG.distanceBytes() - 2);
+    throwsOnce = true;
+    commit(1);
+    settle();
+
+    assertThat(applier.appliedIndex()).isEqualTo(2);
+    assertThat(saved.index()).isZero();
+  }
+
   /** Each entry counts as 257 bytes, and the first snapshot is 997 times that. */
   @Test
   void largeSnapshotDelaysTheNextOne() {
@@ -502,7 +515,7 @@ class SnapshotCreatorTest {
 
     @Override
     public void restored(AppliedPosition now) {
-      creator.applied(0);
+      creator.restored();
     }
 
     @Override
