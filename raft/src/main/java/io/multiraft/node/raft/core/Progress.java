@@ -245,10 +245,13 @@ final class Progress {
     }
   }
 
-  /** A heartbeat was sent. Only the latest unanswered ones are remembered. */
+  /**
+   * A heartbeat was sent. Of too many unanswered ones, those in the middle are forgotten: a slow
+   * follower answers the oldest next, and one that was cut off the latest.
+   */
   void sentHeartbeat(long correlation, long commitIndex, long now, int maxHeartbeats) {
     if (inFlight.size() - inFlightMessages >= maxHeartbeats) {
-      removeOldestHeartbeat();
+      removeHeartbeat(maxHeartbeats / 2);
     }
     sent(correlation, matchIndex, matchIndex, HEARTBEAT, now);
     announcedCommitIndex = Math.max(announcedCommitIndex, Math.min(commitIndex, matchIndex));
@@ -484,9 +487,11 @@ final class Progress {
     return inFlight.get(sent, BYTES) == HEARTBEAT;
   }
 
-  private void removeOldestHeartbeat() {
+  /** Removes the heartbeat that has so many older ones. */
+  private void removeHeartbeat(int older) {
+    int seen = 0;
     for (int i = 0; i < inFlight.size(); i++) {
-      if (isHeartbeat(i)) {
+      if (isHeartbeat(i) && seen++ == older) {
         remove(i);
         return;
       }

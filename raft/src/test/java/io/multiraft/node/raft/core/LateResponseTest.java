@@ -46,6 +46,18 @@ class LateResponseTest {
     assertThat(s.takes("1: " + new ReadResult.Confirmed(7, 1))).isTrue();
   }
 
+  /** While a read waits, each interval sends a heartbeat. */
+  @Test
+  void responseConfirmsReadAfterMoreHeartbeatsThanAreRemembered() {
+    Scenario s = elected(2);
+    s.read(1, 7);
+    s.deliver(1, 2);
+    delay(s, 1, Scenario.HEARTBEAT.multipliedBy(RaftLimits.DEFAULT.maxInFlightMessages() + 10L));
+    s.deliver(2, 1);
+
+    assertThat(s.takes("1: " + new ReadResult.Confirmed(7, 1))).isTrue();
+  }
+
   @Test
   void lateResponseDoesNotConfirmReadThatBeganAfterItsRequest() {
     Scenario s = elected(2);
@@ -149,7 +161,7 @@ class LateResponseTest {
   }
 
   @Test
-  void onlyTheLatestHeartbeatsAreRemembered() {
+  void onlyTheOldestAndLatestHeartbeatsAreRemembered() {
     Progress follower = new Progress(2, 1, 1, 0);
     int maxHeartbeats = 2;
     for (int correlation = 1; correlation <= 3; correlation++) {
@@ -157,10 +169,10 @@ class LateResponseTest {
     }
 
     follower.accepted(1, 0, 10);
-    assertThat(follower.heardNanos()).isZero();
-
-    follower.accepted(2, 0, 10);
+    follower.accepted(2, 0, 20);
     assertThat(follower.heardNanos()).isEqualTo(10);
+    follower.accepted(3, 0, 30);
+    assertThat(follower.heardNanos()).isEqualTo(30);
   }
 
   @Test
