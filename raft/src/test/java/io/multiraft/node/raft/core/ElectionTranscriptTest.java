@@ -383,6 +383,20 @@ class ElectionTranscriptTest {
   }
 
   @Test
+  void candidateWithShorterLogDoesNotRestartPreVoteOfAnother() {
+    Scenario s = withLastEntryOn(3);
+    s.leaderEnded(3);
+    s.leaderEnded(2);
+    s.timeout(2);
+    s.timeout(3);
+    long deadlineNanos = s.core(3).nextDeadlineNanos();
+    s.deliver(2, 3);
+
+    assertThat(s.core(3).role()).isEqualTo(Role.PRE_CANDIDATE);
+    assertThat(s.core(3).nextDeadlineNanos()).isEqualTo(deadlineNanos);
+  }
+
+  @Test
   void memberWaitsForCandidateThatCanWin() {
     Scenario s = withLastEntryOn(2);
     s.leaderEnded(3);
