@@ -124,6 +124,22 @@ class DiskFailureIT {
   }
 
   @Test
+  void followerReportsFullDiskOfLeader() throws Exception {
+    int leader = cluster.awaitLeader(GROUP);
+    cluster.files(leader).nearlyFull(true);
+    Awaitility.await("it is seen")
+        .atMost(60, TimeUnit.SECONDS)
+        .until(() -> write(GROUP, 1) != null);
+
+    assertThat(cluster.member(leader % 3 + 1, GROUP).append(new byte[1]))
+        .failsWithin(60, TimeUnit.SECONDS)
+        .withThrowableThat()
+        .havingCause()
+        .isInstanceOfSatisfying(
+            RaftException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NO_SPACE));
+  }
+
+  @Test
   void replacesGroupWithCorruptLogWhileOthersKeepRunning() throws Exception {
     write(GROUP, 20);
     int node = cluster.awaitLeader(GROUP) % 3 + 1;

@@ -79,6 +79,8 @@ final class GroupCall implements Call, RaftClient.Submission {
       router.retryAtLeader(this, connection);
     } else if (ResultCode.BUSY.equals(code) && isRetryable() && response.context().length > 0) {
       router.retryAtLeader(this, connection); // by then the responses before it have been read
+    } else if (response.isNoSpace()) {
+      fail(Kind.PASSING, "the disk of the leader of group " + groupId + " is nearly full");
     } else if (ResultCode.BUSY.equals(code)) {
       fail(Kind.PASSING, "the leader of group " + groupId + " is overloaded");
     } else if (ResultCode.FORBIDDEN.equals(code)) {

@@ -41,6 +41,8 @@ public record ResponseFrame(
   /** Bytes of the header without its extension. */
   public static final int LEGACY_HEADER_BYTES = 39;
 
+  private static final String NO_SPACE = "no space";
+
   /** Bytes of the hint block: version, length, value. */
   static final int HINT_BYTES = 2 + 2 + 8;
 
@@ -92,6 +94,17 @@ public record ResponseFrame(
       throw new IllegalArgumentException(code + " is the response of a member");
     }
     return to(request, request.destinationId(), request.term(), 0, false).withResultCode(code);
+  }
+
+  /** Refuses a command because the disk is nearly full. Older peers see only {@code BUSY}. */
+  public static ResponseFrame noSpace(RequestFrame request) {
+    return refusal(request, ResultCode.BUSY).withContext(NO_SPACE.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Whether this is the refusal of {@link #noSpace}. */
+  public boolean isNoSpace() {
+    return ResultCode.BUSY.equals(resultCode)
+        && Arrays.equals(context, NO_SPACE.getBytes(StandardCharsets.UTF_8));
   }
 
   /**

@@ -210,6 +210,17 @@ class RaftClientOutcomeTest {
   }
 
   @Test
+  void namesFullDiskOfLeader() {
+    leader =
+        request ->
+            ResponseFrame.refusal(request, ResultCode.BUSY).withContext("no space".getBytes(UTF_8));
+    CompletableFuture<byte[]> write = append("x");
+
+    assertFails(write, Kind.PASSING);
+    assertThatThrownBy(write::join).hasMessageContaining("disk");
+  }
+
+  @Test
   void mapsResultCodesToKinds() {
     leader = request -> code(request, ResultCode.TIMEOUT);
     assertFails(append("x"), Kind.UNKNOWN_OUTCOME);

@@ -60,7 +60,7 @@ public final class GrpcStatus {
       case NO_SPACE ->
           // not etcd's "database space exceeded", which means the quota of the group
           Status.RESOURCE_EXHAUSTED.withDescription(
-              "etcdserver: the disk of the leader's node is nearly full");
+              "etcdserver: the disk of the leader's node is nearly full, or that of this node");
       case UNKNOWN_OUTCOME -> Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
       case STOPPED -> STOPPED;
     };

@@ -83,7 +83,9 @@ final class ClientRequests {
       code = ResultCode.TIMEOUT; // the last was overwritten, but those before may be committed
     }
     if (code.isRefusal() && request.hasRequestId()) {
-      return ResponseFrame.refusal(request, code);
+      return failure.reason() == RaftException.Reason.NO_SPACE
+          ? ResponseFrame.noSpace(request)
+          : ResponseFrame.refusal(request, code);
     } else if (code.isRefusal()) {
       code = ResultCode.NOT_LEADER; // the only code that makes a NuRaft peer retry
     }

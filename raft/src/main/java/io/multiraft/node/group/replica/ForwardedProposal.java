@@ -62,7 +62,9 @@ final class ForwardedProposal implements PeerResponse {
   @Override
   public void onResponse(ResponseFrame response) {
     ResultCode code = response.resultCode();
-    if (ResultCode.BUSY.equals(code)) {
+    if (response.isNoSpace()) {
+      proposal.fail(Reason.NO_SPACE, "the disk of the leader of " + group + " is nearly full");
+    } else if (ResultCode.BUSY.equals(code)) {
       proposal.fail(Reason.OVERLOADED, "too many pending writes at the leader of " + group);
     } else if (response.isRefusal() || ResultCode.NOT_LEADER.equals(code)) {
       listener.notAppended(proposal);

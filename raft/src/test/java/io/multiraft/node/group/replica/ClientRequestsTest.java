@@ -61,6 +61,13 @@ class ClientRequestsTest {
   }
 
   @Test
+  void tellsFullDiskFromOverload() {
+    assertThat(answer(COMMAND.extended(7, 1), Reason.NO_SPACE).isNoSpace()).isTrue();
+    assertThat(answer(COMMAND.extended(7, 1), Reason.OVERLOADED).isNoSpace()).isFalse();
+    assertThat(answer(COMMAND, Reason.NO_SPACE).context()).as("for a NuRaft peer").isEmpty();
+  }
+
+  @Test
   void reportsOverloadAsNotLeaderToNuRaftPeer() {
     ResponseFrame toOldPeer = answer(COMMAND, Reason.OVERLOADED);
     assertThat(toOldPeer.resultCode()).isEqualTo(ResultCode.NOT_LEADER);
