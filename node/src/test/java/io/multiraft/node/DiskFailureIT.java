@@ -53,14 +53,21 @@ class DiskFailureIT {
 
   private Reason write(int group, int times) throws Exception {
     for (int i = 0; i < times; i++) {
-      int leader = cluster.awaitLeader(group);
-      try {
-        cluster.member(leader, group).append(("w" + i).getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
-      } catch (ExecutionException e) {
-        return ((RaftException) e.getCause()).reason();
+      Reason failure = append(cluster.awaitLeader(group), group, "w" + i);
+      if (failure != null) {
+        return failure;
       }
     }
     return null;
+  }
+
+  private Reason append(int node, int group, String command) throws Exception {
+    try {
+      cluster.member(node, group).append(command.getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
+      return null;
+    } catch (ExecutionException e) {
+      return ((RaftException) e.getCause()).reason();
+    }
   }
 
   private HttpRequest request(int node, String path) {
@@ -124,19 +131,20 @@ class DiskFailureIT {
   }
 
   @Test
-  void followerReportsFullDiskOfLeader() throws Exception {
-    int leader = cluster.awaitLeader(GROUP);
-    cluster.files(leader).nearlyFull(true);
+  void followerReportsFullDiskOfLeader() {
+    cluster.files(1).nearlyFull(true);
+
     Awaitility.await("it is seen")
         .atMost(60, TimeUnit.SECONDS)
-        .until(() -> write(GROUP, 1) != null);
+        .until(() -> forward(2, 1), Reason.NO_SPACE::equals);
+  }
 
-    assertThat(cluster.member(leader % 3 + 1, GROUP).append(new byte[1]))
-        .failsWithin(60, TimeUnit.SECONDS)
-        .withThrowableThat()
-        .havingCause()
-        .isInstanceOfSatisfying(
-            RaftException.class, e -> assertThat(e.reason()).isEqualTo(Reason.NO_SPACE));
+  /** Returns why a write at the follower fails, null if it succeeds. */
+  private Reason forward(int follower, int leader) throws Exception {
+    if (cluster.awaitLeader(GROUP) != leader) {
+      cluster.handOver(GROUP, leader);
+    }
+    return append(follower, GROUP, "forwarded");
   }
 
   @Test
