@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.multiraft.node.RaftException;
 import io.multiraft.node.log.Batch;
+import io.multiraft.node.log.FakeMemberLog;
 import io.multiraft.node.log.MemberLog;
 import io.multiraft.node.log.record.LifecycleRecord;
 import io.multiraft.node.port.EventLoopGroups;
@@ -19,7 +20,6 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -242,18 +242,15 @@ public class GroupEventLoopTest {
   void compactionAloneIsNotReportedAsDurable() throws Exception {
     CountDownLatch written = new CountDownLatch(1);
     MemberLog own =
-        (MemberLog)
-            Proxy.newProxyInstance(
-                MemberLog.class.getClassLoader(),
-                new Class<?>[] {MemberLog.class},
-                (proxy, method, arguments) -> {
-                  if (method.getName().equals("persistStaged")) {
-                    ((Runnable) arguments[1]).run();
-                    written.countDown();
-                    return false;
-                  }
-                  return true; // something is staged
-                });
+        FakeMemberLog.of(
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("persistStaged")) {
+                ((Runnable) arguments[1]).run();
+                written.countDown();
+                return false;
+              }
+              return true; // something is staged
+            });
     Member compacted =
         new Member() {
           @Override
@@ -428,17 +425,14 @@ public class GroupEventLoopTest {
     OutOfMemoryError error = new OutOfMemoryError("asked to throw");
     CountDownLatch submitted = new CountDownLatch(2);
     MemberLog staged =
-        (MemberLog)
-            Proxy.newProxyInstance(
-                MemberLog.class.getClassLoader(),
-                new Class<?>[] {MemberLog.class},
-                (proxy, method, arguments) -> {
-                  if (method.getName().equals("persistStaged")) {
-                    ((Batch) arguments[0]).add(new LifecycleRecord.GroupRemoved(1, "uid"));
-                    submitted.countDown();
-                  }
-                  return true;
-                });
+        FakeMemberLog.of(
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("persistStaged")) {
+                ((Batch) arguments[0]).add(new LifecycleRecord.GroupRemoved(1, "uid"));
+                submitted.countDown();
+              }
+              return true;
+            });
     Member writer =
         new Member() {
           @Override

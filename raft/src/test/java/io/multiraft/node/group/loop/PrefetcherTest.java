@@ -2,8 +2,8 @@ package io.multiraft.node.group.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.log.FakeMemberLog;
 import io.multiraft.node.log.MemberLog;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,14 +21,11 @@ class PrefetcherTest {
     return new GroupEventLoopTest.Member() {
       @Override
       public MemberLog log() {
-        return (MemberLog)
-            Proxy.newProxyInstance(
-                MemberLog.class.getClassLoader(),
-                new Class<?>[] {MemberLog.class},
-                (proxy, prefetchTail, arguments) -> {
-                  loaded.add(inbox);
-                  return 0L;
-                });
+        return FakeMemberLog.of(
+            (proxy, prefetchTail, arguments) -> {
+              loaded.add(inbox);
+              return 0L;
+            });
       }
     }.inbox();
   }

@@ -3,6 +3,7 @@ package io.multiraft.node.group.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.log.Batch;
+import io.multiraft.node.log.FakeMemberLog;
 import io.multiraft.node.log.MemberLog;
 import io.multiraft.node.log.NodeLog;
 import io.multiraft.node.log.NodeLogConfig;
@@ -12,7 +13,6 @@ import io.multiraft.node.log.file.NodeIdentity;
 import io.multiraft.node.log.record.LifecycleRecord;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +76,9 @@ class StepClockTest {
     assertThat(seen()).isGreaterThanOrEqualTo(addedNanos);
   }
 
-  @Test
-  void readsClockOnceForEachGroupWithOneAction() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void readsClockOnceForEachGroup(boolean hasAction) throws Exception {
     GroupEventLoop loop = loop(null);
     netty.execute(
         () -> {
@@ -90,7 +91,11 @@ class StepClockTest {
                     return ENDED;
                   }
                 };
-            loop.execute(member, () -> loop.markDirty(member));
+            if (hasAction) {
+              loop.execute(member, () -> loop.markDirty(member));
+            } else {
+              loop.markDirty(member);
+            }
           }
         });
 
@@ -131,14 +136,11 @@ class StepClockTest {
 
     @Override
     public MemberLog log() {
-      return (MemberLog)
-          Proxy.newProxyInstance(
-              MemberLog.class.getClassLoader(),
-              new Class<?>[] {MemberLog.class},
-              (proxy, persistStaged, arguments) -> {
-                ((Batch) arguments[0]).add(new LifecycleRecord.GroupRemoved(7, "uid"));
-                return true;
-              });
+      return FakeMemberLog.of(
+          (proxy, persistStaged, arguments) -> {
+            ((Batch) arguments[0]).add(new LifecycleRecord.GroupRemoved(7, "uid"));
+            return true;
+          });
     }
 
     @Override

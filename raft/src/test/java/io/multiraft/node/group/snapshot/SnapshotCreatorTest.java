@@ -16,6 +16,7 @@ import io.multiraft.node.group.loop.AsyncSemaphore;
 import io.multiraft.node.group.loop.GroupEventLoopTest;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.loop.WorkerPools;
+import io.multiraft.node.log.FakeMemberLog;
 import io.multiraft.node.log.MemberLog;
 import io.multiraft.node.log.snapshot.SnapshotStore;
 import io.multiraft.node.raft.ClusterConfig;
@@ -26,7 +27,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -124,23 +124,20 @@ class SnapshotCreatorTest {
   /** Reads from {@link #entries}; what is staged goes nowhere. */
   private MemberLog log() {
     ListLog list = new ListLog(() -> entries);
-    return (MemberLog)
-        Proxy.newProxyInstance(
-            MemberLog.class.getClassLoader(),
-            new Class<?>[] {MemberLog.class},
-            (proxy, method, arguments) -> {
-              if (method.getName().equals("compact")) {
-                keptFromIndex = (long) arguments[0];
-              }
-              if (method.getDeclaringClass() == MemberLog.class) {
-                return null;
-              }
-              try {
-                return method.invoke(list, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getCause();
-              }
-            });
+    return FakeMemberLog.of(
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("compact")) {
+            keptFromIndex = (long) arguments[0];
+          }
+          if (method.getDeclaringClass() == MemberLog.class) {
+            return null;
+          }
+          try {
+            return method.invoke(list, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        });
   }
 
   private void commit(int count) {
