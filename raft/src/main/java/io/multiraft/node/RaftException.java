@@ -14,7 +14,7 @@ public final class RaftException extends RuntimeException {
     OVERLOADED,
     /** The command is larger than this node allows. Not written. */
     TOO_LARGE,
-    /** The disk of this node or of the leader's is nearly full. Not written. */
+    /** The disk of this node or of the leader is nearly full. Not written. */
     NO_SPACE,
     /**
      * The command may have been written, or may still be. Retry only if writing it twice is

@@ -64,7 +64,7 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   /** A turn has failed, and what its groups had staged is lost. */
   private boolean writesLost;
 
-  /** See {@link #stepNanos}. */
+  /** See {@link #stepNanos()}. */
   private long stepNanos;
 
   private long sliceStartNanos;
@@ -94,7 +94,6 @@ public final class GroupEventLoop implements DurableCallback.Loop {
     this.onFatal = onFatal;
     this.clock = clock;
     this.lastTurnNanos = clock.getAsLong();
-    this.stepNanos = lastTurnNanos;
     this.timers =
         new TimerQueue(loop, clock, Math.max(1, heartbeatNanos / TIMER_STEPS_PER_HEARTBEAT));
     this.electionLimiter = new ElectionLimiter(this, ELECTION_HEARTBEATS * heartbeatNanos);

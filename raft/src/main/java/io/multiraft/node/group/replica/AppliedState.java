@@ -46,7 +46,6 @@ final class AppliedState implements Applier.Outcome {
   }
 
   private final RaftCore core;
-
   private final Listener listener;
   @Prefetched private final Applier applier;
   private final CorruptionChecker corruptionChecker;

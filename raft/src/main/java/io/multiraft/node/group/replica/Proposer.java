@@ -153,7 +153,7 @@ final class Proposer implements ForwardedProposal.Listener {
   @Override
   public void appliedByLeader(int leaderServerId, long term, long index) {
     executor.handleResponse(
-        () -> core.forwardedCommandApplied(leaderServerId, term, index, executor.nanoTime()));
+        () -> core.forwardedCommandApplied(leaderServerId, term, index, executor.stepNanos()));
   }
 
   /** Queues the commands again that waited for a leader; returns whether there were any. */

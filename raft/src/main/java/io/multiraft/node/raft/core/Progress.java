@@ -487,11 +487,11 @@ final class Progress {
     return inFlight.get(sent, BYTES) == HEARTBEAT;
   }
 
-  /** Removes the heartbeat that has so many older ones. */
-  private void removeHeartbeat(int older) {
+  /** Removes the unanswered heartbeat at this position; 0 is the oldest. */
+  private void removeHeartbeat(int position) {
     int seen = 0;
     for (int i = 0; i < inFlight.size(); i++) {
-      if (isHeartbeat(i) && seen++ == older) {
+      if (isHeartbeat(i) && seen++ == position) {
         remove(i);
         return;
       }
