@@ -191,6 +191,8 @@ public final class EtcdServer implements AutoCloseable {
             // already set by the port; setting it again logs an error if the client has
             // disconnected
             .withChildOption(ChannelOption.SO_KEEPALIVE, null)
+            // keeps the port's allocator: with two kinds of buffers, Java compiles slower code
+            .withChildOption(ChannelOption.ALLOCATOR, null)
             .callExecutor(new CallExecutors((call, headers) -> call.getAttributes()))
             .addTransportFilter(connectionRegistry)
             .addStreamTracerFactory(IncompleteRequests.TRACER_FACTORY)

@@ -5,6 +5,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.multiraft.node.port.EventLoopGroups;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.port.tls.PeerTls;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -52,6 +53,7 @@ public final class NodeChannels {
     return NettyChannelBuilder.forAddress(node)
         .eventLoopGroup(loops)
         .channelFactory(this::connection)
+        .withOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT) // as all connections
         // connection() adds TLS, so that each connection uses the current certificate
         .usePlaintext()
         .proxyDetector(target -> null)
