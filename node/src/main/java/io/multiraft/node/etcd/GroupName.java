@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
  * @param namespace empty for the cluster's namespace
  */
 public record GroupName(String name, Optional<String> namespace) {
-  private static final String LABEL = "[a-z0-9]([-a-z0-9]*[a-z0-9])?";
-  private static final Pattern NAME = Pattern.compile(LABEL + "(\\." + LABEL + ")?");
+
   private static final Pattern IPV4 = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int MAX_GROUP_ID_DIGITS = 10;
 
@@ -20,14 +19,28 @@ public record GroupName(String name, Optional<String> namespace) {
 
   /** Parses {@code <group>.<namespace>} or {@code <group>}. */
   public static Optional<GroupName> of(String text) {
-    if (text.length() > MAX_CHARS || !NAME.matcher(text).matches()) {
+    int dot = text.indexOf('.');
+    if (text.length() > MAX_CHARS
+        || !isLabel(text, dot + 1, text.length())
+        || (dot >= 0 && !isLabel(text, 0, dot))) {
       return Optional.empty();
     }
-    int dot = text.indexOf('.');
     return Optional.of(
         dot < 0
             ? new GroupName(text, Optional.empty())
             : new GroupName(text.substring(0, dot), Optional.of(text.substring(dot + 1))));
+  }
+
+  /** Runs on every call, so without a regular expression. */
+  private static boolean isLabel(String text, int start, int end) {
+    for (int i = start; i < end; i++) {
+      char c = text.charAt(i);
+      boolean isInnerHyphen = c == '-' && i > start && i < end - 1;
+      if (!(isInnerHyphen || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))) {
+        return false;
+      }
+    }
+    return start < end;
   }
 
   /**
