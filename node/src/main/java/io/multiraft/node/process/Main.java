@@ -254,6 +254,8 @@ public final class Main implements Callable<Integer> {
     setDefault("io.netty.leakDetection.level", "disabled");
     // loading the flight recorder for events of buffers takes a tenth of the startup time
     setDefault("io.netty.jfr.enabled", "false");
+    // Netty passes TLS keys through a key store in memory, whose empty password protects nothing
+    setDefault("keystore.pkcs12.keyPbeIterationCount", "1");
     // not on the class path, where Java's AOT cache allows no folders; before the first logger
     String logging = System.getProperty("multiraft.logging");
     if (logging != null && System.getProperty("logback.configurationFile") == null) {
@@ -283,7 +285,8 @@ public final class Main implements Callable<Integer> {
     return new CommandLine(new Main()).execute(args);
   }
 
-  private static RunningNode start(List<String> options) throws IOException {
+  /** Starts a node with these command line options in this process. */
+  public static RunningNode start(List<String> options) throws IOException {
     Main main = new Main();
     new CommandLine(main).parseArgs(options.toArray(String[]::new));
     return main.start();

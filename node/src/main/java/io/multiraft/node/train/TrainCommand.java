@@ -29,8 +29,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code multiraft-node train}: three nodes with TLS and their clients, all in this process, for as
- * long as it takes Java to compile what they use most.
+ * {@code multiraft-node train}: three nodes with TLS in this process, under load for as long as it
+ * takes Java to compile what they use most.
  */
 @Command(
     name = "multiraft-node train",
@@ -45,7 +45,7 @@ public final class TrainCommand implements Callable<Integer> {
   private static final int MIN_JAVA = 25;
 
   private static final int NODES = 3;
-  private static final int GROUPS = 12;
+
   private static final int LEADER_SECONDS = 60;
   private static final int POLL_MILLIS = 20;
 
@@ -117,10 +117,11 @@ public final class TrainCommand implements Callable<Integer> {
       for (int id = 1; id <= NODES; id++) {
         nodes.add(starter.start(options(directory, id, ports)));
       }
-      List<String> groups = addGroups(nodes, ports);
-      try (TrainingLoad load = new TrainingLoad(directory, ports, groups)) {
-        return load.run(seconds);
+      addGroups(nodes, ports);
+      try (TrainingLoad load = new TrainingLoad(directory, ports)) {
+        load.sendOne(); // loads the classes of gRPC's client, with which nodes forward calls
       }
+      return LoadProcess.run(directory, ports, seconds);
     } finally {
       nodes.forEach(node -> node.stop().run());
     }
@@ -141,7 +142,7 @@ public final class TrainCommand implements Callable<Integer> {
         "--shutdown-timeout-millis=2000");
   }
 
-  private static List<String> addGroups(List<RunningNode> nodes, List<Integer> ports)
+  private static void addGroups(List<RunningNode> nodes, List<Integer> ports)
       throws IOException, InterruptedException {
     List<ServerConfig> members =
         IntStream.range(0, NODES)
@@ -156,17 +157,16 @@ public final class TrainCommand implements Callable<Integer> {
                         false,
                         1))
             .toList();
-    List<String> names = IntStream.rangeClosed(1, GROUPS).mapToObj(id -> "group-" + id).toList();
+    List<String> names = TrainingLoad.GROUPS;
     String uid = UUID.randomUUID().toString();
     for (int node = 0; node < NODES; node++) {
       List<GroupSpec> specs = new ArrayList<>();
-      for (int id = 1; id <= GROUPS; id++) {
+      for (int id = 1; id <= names.size(); id++) {
         specs.add(GroupSpec.bootstrap(id, uid + id, names.get(id - 1), "default", members));
       }
       add(nodes.get(node), specs);
     }
     awaitLeaders(nodes);
-    return names;
   }
 
   private static void add(RunningNode node, List<GroupSpec> specs)

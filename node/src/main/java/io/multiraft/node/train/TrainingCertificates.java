@@ -12,12 +12,23 @@ import java.security.cert.Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
-/** An authority with a certificate for nodes and one for clients, made by Java's keytool. */
-final class TrainingCertificates {
-  static final String CLUSTER = "training";
+/** An authority with certificates for nodes and clients, made by Java's keytool. */
+public final class TrainingCertificates {
+  public static final String CLUSTER = "training";
   private static final String AUTHORITY = "authority";
+
+  /** By the names of their files. */
+  private static final Map<String, String> ROLES =
+      Map.of(
+          "node",
+          "node",
+          "client",
+          "client",
+          "group",
+          "group/default/" + TrainingLoad.GROUPS.get(0));
 
   private final Path directory;
   private final Path store;
@@ -29,13 +40,17 @@ final class TrainingCertificates {
   }
 
   /**
-   * Writes {@code ca.crt}, and {@code node} and {@code client} as {@code .crt} and {@code .key}.
+   * Writes {@code ca.crt}, and a {@code .crt} and a {@code .key} for each of {@code node}, {@code
+   * client} (of all groups) and {@code group} (a client of {@code group-1.default}). Replaces
+   * earlier ones.
    */
-  static void write(Path directory) throws IOException, InterruptedException {
+  public static void write(Path directory) throws IOException, InterruptedException {
     TrainingCertificates made = new TrainingCertificates(directory);
+    Files.deleteIfExists(made.store);
     made.issue(AUTHORITY, "-ext", "bc:c");
-    made.issueSigned("node");
-    made.issueSigned("client");
+    for (Map.Entry<String, String> role : ROLES.entrySet()) {
+      made.issueSigned(role.getKey(), role.getValue());
+    }
     try {
       made.export();
     } catch (GeneralSecurityException e) {
@@ -43,23 +58,22 @@ final class TrainingCertificates {
     }
   }
 
-  private void issueSigned(String role) throws IOException, InterruptedException {
+  private void issueSigned(String name, String role) throws IOException, InterruptedException {
     String names = "san=uri:multiraft://" + CLUSTER + "/" + role + ",ip:127.0.0.1";
-    issue(role, "-signer", AUTHORITY, "-ext", names, "-ext", "eku=serverAuth,clientAuth");
+    issue(name, "-signer", AUTHORITY, "-ext", names, "-ext", "eku=serverAuth,clientAuth");
   }
 
   private void issue(String name, String... options) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+
     command.addAll(List.of("-genkeypair", "-alias", name, "-dname", "CN=" + name));
     command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "2"));
     command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString()));
     command.addAll(List.of("-storepass:env", "STOREPASS"));
     command.addAll(List.of(options));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    ProcessBuilder builder = JdkTools.command("keytool", command).redirectErrorStream(true);
     builder.environment().put("STOREPASS", password);
-    // keytool is a Java program, too, and must not write a cache of its own
-    builder.environment().remove("JAVA_TOOL_OPTIONS");
+
     Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), US_ASCII).strip();
@@ -74,7 +88,7 @@ final class TrainingCertificates {
       keys.load(input, password.toCharArray());
     }
     pem("ca.crt", "CERTIFICATE", keys.getCertificate(AUTHORITY).getEncoded());
-    for (String name : List.of("node", "client")) {
+    for (String name : ROLES.keySet()) {
       Certificate certificate = keys.getCertificate(name);
       pem(name + ".crt", "CERTIFICATE", certificate.getEncoded());
       pem(name + ".key", "PRIVATE KEY", keys.getKey(name, password.toCharArray()).getEncoded());

@@ -31,9 +31,14 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** Programs that read, write and watch, as etcd's clients and a kube-apiserver do. */
 final class TrainingLoad implements AutoCloseable {
+  /** The first has a client certificate of its own. */
+  static final List<String> GROUPS =
+      IntStream.rangeClosed(1, 12).mapToObj(id -> "group-" + id).toList();
+
   private static final int OUTSTANDING = 96;
   private static final int KEYS = 1_000;
   private static final int TTL_SECONDS = 60;
@@ -42,35 +47,47 @@ final class TrainingLoad implements AutoCloseable {
 
   private final List<ManagedChannel> connections = new ArrayList<>();
 
-  /** By group and node: a group's clients are connected to each of the nodes. */
+  /** By node and group: a group's clients are connected to each of the nodes. */
   private final List<Channel> clients = new ArrayList<>();
 
   private final Semaphore free = new Semaphore(OUTSTANDING);
   private final AtomicLong answers = new AtomicLong();
   private final AtomicLong errors = new AtomicLong();
 
-  TrainingLoad(Path certificates, List<Integer> ports, List<String> groups) throws IOException {
+  TrainingLoad(Path certificates, List<Integer> ports) throws IOException {
     for (int port : ports) {
-      connections.add(
-          NettyChannelBuilder.forAddress("127.0.0.1", port)
-              .sslContext(
-                  GrpcSslContexts.forClient()
-                      .trustManager(certificates.resolve("ca.crt").toFile())
-                      .keyManager(
-                          certificates.resolve("client.crt").toFile(),
-                          certificates.resolve("client.key").toFile())
-                      .build())
-              .build());
-    }
-    for (String group : groups) {
-      Metadata name = new Metadata();
-      name.put(CallHeaders.GROUP, group);
-      for (ManagedChannel connection : connections) {
+      clients.add(connect(certificates, "group", port));
+      Channel shared = connect(certificates, "client", port);
+      for (String group : GROUPS.subList(1, GROUPS.size())) {
+        Metadata name = new Metadata();
+        name.put(CallHeaders.GROUP, group);
         clients.add(
-            ClientInterceptors.intercept(
-                connection, MetadataUtils.newAttachHeadersInterceptor(name)));
+            ClientInterceptors.intercept(shared, MetadataUtils.newAttachHeadersInterceptor(name)));
       }
     }
+  }
+
+  private Channel connect(Path certificates, String role, int port) throws IOException {
+    ManagedChannel connection =
+        NettyChannelBuilder.forAddress("127.0.0.1", port)
+            .directExecutor()
+            .sslContext(
+                GrpcSslContexts.forClient()
+                    .trustManager(certificates.resolve("ca.crt").toFile())
+                    .keyManager(
+                        certificates.resolve(role + ".crt").toFile(),
+                        certificates.resolve(role + ".key").toFile())
+                    .build())
+            .build();
+    connections.add(connection);
+    return connection;
+  }
+
+  /** Sends one request and waits for its end. */
+  void sendOne() throws IOException, InterruptedException {
+    free.acquire();
+    send(clients.get(0), 1);
+    awaitAnswers();
   }
 
   /**
@@ -86,6 +103,10 @@ final class TrainingLoad implements AutoCloseable {
       free.acquire();
       send(clients.get(turn % clients.size()), turn);
     }
+    return awaitAnswers();
+  }
+
+  private long awaitAnswers() throws IOException, InterruptedException {
     if (!free.tryAcquire(OUTSTANDING, ANSWER_SECONDS, TimeUnit.SECONDS)
         || errors.get() > answers.get() / 10) {
       throw new IOException(
@@ -94,12 +115,18 @@ final class TrainingLoad implements AutoCloseable {
     return answers.get();
   }
 
-  /** Half of all requests are writes; every tenth is a transaction, some ask for a lease. */
+  /**
+   * Half of all requests are writes; every tenth is a transaction, some ask for a lease. Most have
+   * a deadline.
+   */
   private void send(Channel client, int turn) {
     ByteString key = ByteString.copyFrom("/registry/pods/" + turn % KEYS, UTF_8);
     PutRequest put = PutRequest.newBuilder().setKey(key).setValue(VALUE).build();
     RangeRequest get = RangeRequest.newBuilder().setKey(key).build();
     KVGrpc.KVStub kv = KVGrpc.newStub(client);
+    if (turn % 7 < 4) {
+      kv = kv.withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
+    }
     if (turn % 500 == 0) {
       LeaseGrantRequest lease = LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build();
       LeaseGrpc.newStub(client).leaseGrant(lease, answer());

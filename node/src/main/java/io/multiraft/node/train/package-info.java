@@ -1,5 +1,5 @@
 /**
- * The command {@code multiraft-node train}: a cluster under load in one process, from which Java
+ * The command {@code multiraft-node train}: a cluster in one process, under load, from which Java
  * writes an AOT cache.
  */
 package io.multiraft.node.train;
