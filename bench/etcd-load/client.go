@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
 	"fmt"
 	"strconv"
@@ -36,14 +37,15 @@ type client struct {
 	endWatches context.CancelFunc
 }
 
-func connect(servers []string, groups int) (*client, error) {
-	all, err := dial(servers...)
+// connect uses plain text if secure is nil.
+func connect(servers []string, groups int, secure *tls.Config) (*client, error) {
+	all, err := dial(secure, servers...)
 	if err != nil {
 		return nil, err
 	}
 	c := &client{all: all}
 	for _, server := range servers {
-		one, err := dial(server)
+		one, err := dial(secure, server)
 		if err != nil {
 			return nil, err
 		}
@@ -58,13 +60,14 @@ func connect(servers []string, groups int) (*client, error) {
 }
 
 // dial reconnects without gRPC's pause of a second, which would count as the servers' start.
-func dial(servers ...string) (*clientv3.Client, error) {
+func dial(secure *tls.Config, servers ...string) (*clientv3.Client, error) {
 	reconnect := grpc.WithConnectParams(grpc.ConnectParams{
 		Backoff:           backoff.Config{BaseDelay: pollInterval, Multiplier: 1, MaxDelay: pollInterval},
 		MinConnectTimeout: attemptTimeout,
 	})
 	return clientv3.New(clientv3.Config{
 		Endpoints:   servers,
+		TLS:         secure,
 		Logger:      zap.NewNop(),
 		DialOptions: []grpc.DialOption{reconnect},
 	})

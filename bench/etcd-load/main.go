@@ -1,6 +1,6 @@
 // The load of bench/run for etcd's API, sent by etcd's own client.
 //
-//	etcd-load GROUPS HOST:PORT...
+//	etcd-load [-cert FILE -key FILE -cacert FILE] GROUPS HOST:PORT...
 //
 // It takes the commands of io.multiraft.bench.load.Load on its standard input, and answers alike.
 // In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
@@ -9,22 +9,31 @@ package main
 
 import (
 	"bufio"
+	"crypto/tls"
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"strconv"
 	"strings"
 	"time"
+
+	"go.etcd.io/etcd/client/pkg/v3/transport"
 )
 
 func main() {
-	if err := serve(os.Args[1:]); err != nil {
+	var files transport.TLSInfo
+	flag.StringVar(&files.CertFile, "cert", "", "client certificate, for TLS")
+	flag.StringVar(&files.KeyFile, "key", "", "its key")
+	flag.StringVar(&files.TrustedCAFile, "cacert", "", "authority of the servers")
+	flag.Parse()
+	if err := serve(flag.Args(), files); err != nil {
 		fmt.Fprintln(os.Stderr, "etcd-load:", err)
 		os.Exit(1)
 	}
 }
 
-func serve(args []string) error {
+func serve(args []string, files transport.TLSInfo) error {
 	if len(args) < 2 {
 		return errors.New("usage: etcd-load GROUPS HOST:PORT [HOST:PORT ...]")
 	}
@@ -32,13 +41,19 @@ func serve(args []string) error {
 	if err != nil || groups < 1 {
 		return fmt.Errorf("%q is not a number of groups", args[0])
 	}
+	var secure *tls.Config
+	if !files.Empty() {
+		if secure, err = files.ClientConfig(); err != nil {
+			return err
+		}
+	}
 	// Attempts to connect would take processor time from servers that start, so they wait for the
 	// first command.
 	input := bufio.NewReader(os.Stdin)
 	if _, err := input.Peek(1); err != nil {
 		return nil // there is none
 	}
-	client, err := connect(args[1:], groups)
+	client, err := connect(args[1:], groups, secure)
 	if err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
             + " tables in Markdown.")
 public final class BenchCommand implements Callable<Integer> {
   private static final String COLD_START = "cold-start";
+  private static final List<String> TLS_SYSTEMS = List.of("multiraft", "etcd");
 
   @Option(
       names = "--quick",
@@ -48,7 +50,12 @@ public final class BenchCommand implements Callable<Integer> {
       description =
           "Only these systems: multiraft, etcd, library, jraft, ratis. Also single, the library in"
               + " single-group mode; compare it with library for the cost of a shared port.")
-  private List<String> systems = List.of("multiraft", "etcd", "library", "jraft", "ratis");
+  private List<String> systems = List.of();
+
+  @Option(
+      names = "--tls",
+      description = "Mutual TLS, as in clusters of the operator. Only for multiraft and etcd.")
+  private boolean tls;
 
   @Option(
       names = "--rounds",
@@ -121,6 +128,9 @@ public final class BenchCommand implements Callable<Integer> {
       System.out.println(Report.of(Results.open(file)));
       return CommandLine.ExitCode.OK;
     }
+    if (systems.isEmpty()) {
+      systems = tls ? TLS_SYSTEMS : List.of("multiraft", "etcd", "library", "jraft", "ratis");
+    }
     Plan plan =
         new Plan(
             sheets(),
@@ -129,7 +139,7 @@ public final class BenchCommand implements Callable<Integer> {
             rounds != null ? rounds : quick ? 3 : 5,
             millis != null ? millis : 1_000,
             warmUpMillis != null ? warmUpMillis : quick ? 10_000 : 25_000,
-            serverOptions());
+            serverOptions(directory));
     if (plan.sections().isEmpty() && plan.coldStarts().isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
@@ -138,7 +148,7 @@ public final class BenchCommand implements Callable<Integer> {
     }
     Files.createDirectories(directory);
     Results results = append ? Results.open(file) : Results.create(file);
-    requireSameCpuLimit(results, plan.serverOptions().cpus());
+    requireSameOptions(results, plan.serverOptions().cpus());
     int failuresBefore = results.all(Finding.Failure.class).size();
     new Runner(home, directory, plan, results).run();
     System.out.println(Report.of(results));
@@ -147,20 +157,27 @@ public final class BenchCommand implements Callable<Integer> {
         : CommandLine.ExitCode.SOFTWARE;
   }
 
-  /** The medians would mix the rounds with both limits. */
-  private void requireSameCpuLimit(Results results, double cpus) {
+  /** The medians would mix the rounds with both settings. */
+  private void requireSameOptions(Results results, double cpus) {
     for (Finding.Machine earlier : results.all(Finding.Machine.class)) {
       if (earlier.serverCpus() != cpus) {
         String option =
             earlier.serverCpus() == 0
                 ? "without --server-cpus"
                 : "with --server-cpus " + earlier.serverCpus();
-        throw new ParameterException(
-            spec.commandLine(),
-            "--append: the earlier results were measured %s; do the same, or choose another --json"
-                .formatted(option));
+        throw measuredDifferently(option);
+      }
+      if (earlier.tls() != tls) {
+        throw measuredDifferently(earlier.tls() ? "with --tls" : "without --tls");
       }
     }
+  }
+
+  private ParameterException measuredDifferently(String option) {
+    return new ParameterException(
+        spec.commandLine(),
+        "--append: the earlier results were measured %s; do the same, or choose another --json"
+            .formatted(option));
   }
 
   private int starts() {
@@ -170,13 +187,16 @@ public final class BenchCommand implements Callable<Integer> {
     return rounds != null ? rounds : quick ? 1 : 3;
   }
 
-  private ServerOptions serverOptions() {
+  private ServerOptions serverOptions(Path directory) {
     if (serverCpus != null && (!Double.isFinite(serverCpus) || serverCpus < CpuLimit.MIN_CPUS)) {
       throw new ParameterException(
           spec.commandLine(),
           "--server-cpus %s: must be %s or more".formatted(serverCpus, CpuLimit.MIN_CPUS));
     }
-    return new ServerOptions(serverJavaOptions, serverCpus == null ? 0 : serverCpus);
+    return new ServerOptions(
+        serverJavaOptions,
+        serverCpus == null ? 0 : serverCpus,
+        tls ? Optional.of(new Tls(directory.resolve("tls"))) : Optional.empty());
   }
 
   private List<Sheet> sheets() {
@@ -189,6 +209,9 @@ public final class BenchCommand implements Callable<Integer> {
   private List<SystemKind> kinds() {
     List<String> names = Arrays.stream(SystemKind.values()).map(BenchCommand::name).toList();
     check("--systems", systems, names);
+    if (tls) {
+      check("--tls with --systems", systems, TLS_SYSTEMS);
+    }
     return Arrays.stream(SystemKind.values()).filter(kind -> systems.contains(name(kind))).toList();
   }
 

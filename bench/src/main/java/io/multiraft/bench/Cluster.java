@@ -26,7 +26,8 @@ final class Cluster implements AutoCloseable {
   private final SystemKind kind;
   private final int groups;
   private final Endpoints endpoints = Endpoints.free(Servers.COUNT);
-  private final Metrics metrics = new Metrics();
+  private final Http http;
+  private final Metrics metrics;
   private final LoadProcess load;
   private final Servers servers;
   private long startMillis;
@@ -35,9 +36,14 @@ final class Cluster implements AutoCloseable {
       throws IOException {
     this.kind = kind;
     this.groups = groups;
+    http = options.tls().isPresent() ? Http.over(options.tls().get()) : Http.plainText();
+    metrics = new Metrics(http);
     Files.createDirectories(directory);
     MultiraftAdmin.writeToken(directory);
-    load = new LoadProcess(kind, home, directory.resolve("load.log"), endpoints, groups);
+    load =
+        new LoadProcess(
+            kind.loadCommand(home, endpoints.clients(), groups, options.tls()),
+            directory.resolve("load.log"));
     try {
       servers = Servers.start(kind, home, directory, endpoints, groups, options);
     } catch (IOException e) {
@@ -69,7 +75,7 @@ final class Cluster implements AutoCloseable {
       }
     }
     if (kind == SystemKind.MULTIRAFT) {
-      new MultiraftAdmin(endpoints.clients()).createGroups(groups);
+      new MultiraftAdmin(http, endpoints.clients()).createGroups(groups);
     }
     command("ready");
   }

@@ -20,8 +20,10 @@ sealed interface Finding {
    *
    * @param time in ISO 8601
    * @param serverCpus the CPU limit of each server; 0 for none
+   * @param tls whether all connections had mutual TLS
    */
-  record Machine(String time, String java, int processors, Floor floor, double serverCpus)
+  record Machine(
+      String time, String java, int processors, Floor floor, double serverCpus, boolean tls)
       implements Finding {}
 
   /**

@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -29,13 +30,9 @@ final class LoadProcess implements AutoCloseable {
   private final Writer commands;
   private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
 
-  LoadProcess(SystemKind kind, Path home, Path log, Endpoints endpoints, int groups)
-      throws IOException {
+  LoadProcess(List<String> command, Path log) throws IOException {
     this.log = log;
-    process =
-        new ProcessBuilder(kind.loadCommand(home, endpoints.clients(), groups))
-            .redirectError(log.toFile())
-            .start();
+    process = new ProcessBuilder(command).redirectError(log.toFile()).start();
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
     commands = process.outputWriter(StandardCharsets.US_ASCII);
     Thread reader = new Thread(this::read, "answers");

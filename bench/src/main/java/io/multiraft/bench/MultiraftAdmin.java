@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -26,11 +24,11 @@ final class MultiraftAdmin {
   private static final int GROUPS_PER_CALL = 500;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final Http http;
   private final List<String> addresses;
 
-  MultiraftAdmin(List<String> addresses) {
+  MultiraftAdmin(Http http, List<String> addresses) {
+    this.http = http;
     this.addresses = addresses;
   }
 
@@ -60,7 +58,7 @@ final class MultiraftAdmin {
             .put("groupId", id)
             .put("uid", UUID.nameUUIDFromBytes(new byte[] {(byte) id, (byte) (id >> 8)}).toString())
             .put("name", "group-" + id)
-            .put("namespace", "bench")
+            .put("namespace", "default")
             .put("mode", "bootstrap")
             .put("deletionPolicy", "Delete")
             .set("members", members);
@@ -85,11 +83,11 @@ final class MultiraftAdmin {
     List<Future<HttpResponse<byte[]>>> calls = new ArrayList<>();
     for (String address : addresses) {
       HttpRequest request =
-          HttpRequest.newBuilder(URI.create("http://" + address + path))
+          http.request(address, path)
               .header("Authorization", "Bearer " + TOKEN)
               .method(method, content)
               .build();
-      calls.add(http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()));
+      calls.add(http.client().sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()));
     }
     List<JsonNode> answers = new ArrayList<>();
     for (Future<HttpResponse<byte[]>> call : calls) {

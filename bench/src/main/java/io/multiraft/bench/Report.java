@@ -50,6 +50,9 @@ final class Report {
       if (machine.serverCpus() > 0) {
         line("Each server had a CPU limit of %s.", machine.serverCpus());
       }
+      if (machine.tls()) {
+        line("All connections had mutual TLS.");
+      }
     }
     line("");
   }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -43,13 +44,18 @@ final class Runner {
   }
 
   void run() throws IOException, InterruptedException {
+    Optional<Tls> tls = plan.serverOptions().tls();
+    if (tls.isPresent()) {
+      tls.get().writeCertificates();
+    }
     results.add(
         new Finding.Machine(
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             Runtime.version().toString(),
             Runtime.getRuntime().availableProcessors(),
             Floor.measure(home, directory),
-            plan.serverOptions().cpus()));
+            plan.serverOptions().cpus(),
+            tls.isPresent()));
     for (Plan.Section section : plan.sections()) {
       run(section);
     }

@@ -42,7 +42,8 @@ final class Servers implements AutoCloseable {
       for (int id = 1; id <= COUNT; id++) {
         Path data = directory.resolve("data-" + id);
         deleteAll(data); // of a run that was cut off
-        servers.start(id, kind.serverCommand(home, id, data, endpoints, groups), options);
+        servers.start(
+            id, kind.serverCommand(home, id, data, endpoints, groups, options.tls()), options);
       }
     } catch (IOException e) {
       servers.close();

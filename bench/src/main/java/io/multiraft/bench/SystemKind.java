@@ -61,19 +61,23 @@ enum SystemKind {
    * @param home the source tree, built
    * @param id from 1 on
    */
-  List<String> serverCommand(Path home, int id, Path data, Endpoints endpoints, int groups) {
+  List<String> serverCommand(
+      Path home, int id, Path data, Endpoints endpoints, int groups, Optional<Tls> tls) {
     if (this == ETCD) {
-      return etcd(id, data, endpoints);
+      return etcd(id, data, endpoints, tls);
     }
     List<String> addresses = endpoints.clients();
     if (this == MULTIRAFT) {
-      return List.of(
-          home.resolve("bin/multiraft-node").toString(),
-          "--data=" + data,
-          "--node-id=" + id,
-          "--listen=" + addresses.get(id - 1),
-          "--token-file=" + data.resolveSibling(MultiraftAdmin.TOKEN_FILE),
-          "--plaintext-peers");
+      List<String> command =
+          new ArrayList<>(
+              List.of(
+                  home.resolve("bin/multiraft-node").toString(),
+                  "--data=" + data,
+                  "--node-id=" + id,
+                  "--listen=" + addresses.get(id - 1),
+                  "--token-file=" + data.resolveSibling(MultiraftAdmin.TOKEN_FILE)));
+      command.addAll(tls.map(Tls::nodeOptions).orElse(List.of("--plaintext-peers")));
+      return command;
     }
     String mainClass =
         switch (this) {
@@ -90,27 +94,32 @@ enum SystemKind {
   }
 
   /** Its options are the defaults; {@code bench/run} puts it on the PATH. */
-  private static List<String> etcd(int id, Path data, Endpoints endpoints) {
+  private static List<String> etcd(int id, Path data, Endpoints endpoints, Optional<Tls> tls) {
+    String scheme = tls.isPresent() ? "https://" : "http://";
     List<String> members = new ArrayList<>();
     for (String peer : endpoints.peers()) {
-      members.add("server-%d=http://%s".formatted(members.size() + 1, peer));
+      members.add("server-%d=%s".formatted(members.size() + 1, scheme + peer));
     }
-    String client = "http://" + endpoints.clients().get(id - 1);
-    String peer = "http://" + endpoints.peers().get(id - 1);
-    return List.of(
-        "etcd",
-        "--name=server-" + id,
-        "--data-dir=" + data,
-        "--listen-client-urls=" + client,
-        "--advertise-client-urls=" + client,
-        "--listen-peer-urls=" + peer,
-        "--initial-advertise-peer-urls=" + peer,
-        "--initial-cluster=" + String.join(",", members),
-        "--log-level=warn");
+    String client = scheme + endpoints.clients().get(id - 1);
+    String peer = scheme + endpoints.peers().get(id - 1);
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "etcd",
+                "--name=server-" + id,
+                "--data-dir=" + data,
+                "--listen-client-urls=" + client,
+                "--advertise-client-urls=" + client,
+                "--listen-peer-urls=" + peer,
+                "--initial-advertise-peer-urls=" + peer,
+                "--initial-cluster=" + String.join(",", members),
+                "--log-level=warn"));
+    tls.map(Tls::etcdOptions).ifPresent(command::addAll);
+    return command;
   }
 
   /** The command of the load process. */
-  List<String> loadCommand(Path home, List<String> addresses, int groups) {
+  List<String> loadCommand(Path home, List<String> addresses, int groups, Optional<Tls> tls) {
     List<String> command = new ArrayList<>();
     command.addAll(
         switch (this) {
@@ -119,6 +128,7 @@ enum SystemKind {
           case JRAFT -> java(home, "io.multiraft.bench.jraft.JraftClient");
           case RATIS -> java(home, "io.multiraft.bench.ratis.RatisClient");
         });
+    tls.ifPresent(files -> command.addAll(files.loadOptions(groups)));
     command.add(Integer.toString(groups));
     command.addAll(addresses);
     return command;

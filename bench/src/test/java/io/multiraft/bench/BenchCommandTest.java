@@ -7,7 +7,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,17 +14,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class BenchCommandTest {
-  @Test
-  void refusesChoicesThatMeasureNothing(@TempDir Path work) {
+  @ParameterizedTest
+  @CsvSource({
+    "--only=gets-1, none of --systems ratis does any of --only gets-1",
+    "--tls, --tls with --systems ratis: choose from multiraft"
+  })
+  void refusesChoicesThatMeasureNothing(String option, String reason, @TempDir Path work) {
     StringWriter errors = new StringWriter();
 
     int exitCode =
         new CommandLine(BenchCommand.class)
             .setErr(new PrintWriter(errors))
-            .execute("--systems=ratis", "--only=gets-1", "--work=" + work);
+            .execute("--systems=ratis", option, "--work=" + work);
 
     assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
-    assertThat(errors.toString()).contains("none of --systems ratis does any of --only gets-1");
+    assertThat(errors.toString()).contains(reason);
     assertThat(work).isEmptyDirectory();
   }
 
@@ -33,13 +36,14 @@ class BenchCommandTest {
   @CsvSource({
     "0.25, --quick, with --server-cpus 0.25",
     "0.25, --server-cpus=0.5, with --server-cpus 0.25",
-    "0, --server-cpus=0.5, without --server-cpus"
+    "0, --server-cpus=0.5, without --server-cpus",
+    "0, --tls, without --tls"
   })
-  void refusesToAppendWithAnotherCpuLimit(
+  void refusesToAppendWithOtherOptions(
       double earlierCpus, String option, String reason, @TempDir Path work) throws IOException {
     Path file = work.resolve("results.json");
     Results.create(file)
-        .add(new Finding.Machine("", "25", 2, new Floor(1, 1, 1, 1, 1), earlierCpus));
+        .add(new Finding.Machine("", "25", 2, new Floor(1, 1, 1, 1, 1), earlierCpus, false));
     String before = Files.readString(file);
     StringWriter errors = new StringWriter();
 

@@ -20,7 +20,8 @@ class ResultsTest {
   void create() throws Exception {
     results = Results.create(directory.resolve("results.json"));
     results.add(
-        new Finding.Machine("2026-01-02T03:04:05Z", "25", 2, new Floor(100, 400, 60, 20, 5), 0.25));
+        new Finding.Machine(
+            "2026-01-02T03:04:05Z", "25", 2, new Floor(100, 400, 60, 20, 5), 0.25, true));
     results.add(new Finding.Started(SystemKind.MULTIRAFT, 1, 4_200, 100 << 20, 30));
     for (long requests : new long[] {900, 100, 200}) {
       results.add(FindingRounds.of(SHEET, SystemKind.MULTIRAFT, requests, 10));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ class ServersTest {
     Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwx------"));
     Path cpu = Files.createDirectory(home.resolve("cpu"));
     Path run = Files.createDirectory(home.resolve("run"));
-    ServerOptions options = new ServerOptions("", 0.25, home);
+    ServerOptions options = new ServerOptions("", 0.25, home, Optional.empty());
 
     try (Servers servers =
         Servers.start(SystemKind.MULTIRAFT, home, run, Endpoints.free(Servers.COUNT), 1, options)) {
