@@ -56,9 +56,13 @@ final class LoadProcess {
     return Long.parseLong(Files.readString(directory.resolve(RESULT_FILE)));
   }
 
-  /** The arguments are the directory, the seconds, and the nodes' ports. */
+  /** The arguments are the directory, the seconds, and the nodes' ports. Ends with its parent. */
   public static void main(String[] args) throws InterruptedException {
-    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE); // else each frame is logged
+    ProcessHandle.current()
+        .parent()
+        .ifPresent(nodes -> nodes.onExit().thenRun(() -> System.exit(1)));
+    // without the nodes' logging configuration, Logback would print each frame
+    InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     Path directory = Path.of(args[0]);
     List<Integer> ports = Arrays.stream(args).skip(2).map(Integer::valueOf).toList();
     try (TrainingLoad load = new TrainingLoad(directory, ports)) {

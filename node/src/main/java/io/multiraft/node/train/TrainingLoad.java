@@ -42,7 +42,7 @@ final class TrainingLoad implements AutoCloseable {
   private static final int OUTSTANDING = 96;
   private static final int KEYS = 1_000;
   private static final int TTL_SECONDS = 60;
-  private static final int ANSWER_SECONDS = 10;
+  private static final int ANSWER_SECONDS = 60;
   private static final ByteString VALUE = ByteString.copyFrom(new byte[256]);
 
   private final List<ManagedChannel> connections = new ArrayList<>();
