@@ -39,6 +39,7 @@ import io.multiraft.node.etcd.transport.UnreadResponses;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.InputStream;
@@ -364,6 +365,15 @@ class EtcdServerIT {
     assertThat(first.await(60, TimeUnit.SECONDS)).isTrue();
     quiet.range(RangeRequest.newBuilder().setKey(KEY).build());
     assertThat(answered).as("others' calls that were answered first").hasValueLessThan(calls / 2);
+  }
+
+  @Test
+  void connectionKeepsItsAllocator() throws Exception {
+    EtcdPort port = port(Optional.of("team-a.default"), 5_000);
+
+    KVGrpc.newBlockingStub(connect(port.port())).put(put("1"));
+
+    assertThat(port.accepted.get(0).alloc()).isSameAs(ByteBufAllocator.DEFAULT);
   }
 
   @Test
