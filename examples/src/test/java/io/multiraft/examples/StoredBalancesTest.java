@@ -1,12 +1,13 @@
 package io.multiraft.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.SnapshotConfig;
 import io.multiraft.testing.TestCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,9 @@ class StoredBalancesTest {
       cluster.addGroup(GROUP, id -> new StoredBalances());
       deposit(cluster, 250);
       int leader = cluster.leader(GROUP);
-      assertTrue(cluster.server(leader, GROUP).status().snapshotIndex() > 100);
+      await("the status shows the second sync")
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> cluster.server(leader, GROUP).status().snapshotIndex() > 100);
       for (int node = 1; node <= 3; node++) {
         cluster.kill(node);
       }
