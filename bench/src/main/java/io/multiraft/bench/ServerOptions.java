@@ -12,9 +12,6 @@ import java.util.Optional;
  * @param tls empty for plain text
  */
 record ServerOptions(String javaOptions, double cpus, Path cgroups, Optional<Tls> tls) {
-  ServerOptions(String javaOptions, double cpus) {
-    this(javaOptions, cpus, Optional.empty());
-  }
 
   ServerOptions(String javaOptions, double cpus, Optional<Tls> tls) {
     this(javaOptions, cpus, Path.of("/sys/fs/cgroup"), tls);

@@ -23,11 +23,7 @@ record Tls(Path directory) {
   }
 
   List<String> nodeOptions() {
-    return List.of(
-        "--tls-cert=" + directory.resolve("node.crt"),
-        "--tls-key=" + directory.resolve("node.key"),
-        "--tls-ca=" + directory.resolve("ca.crt"),
-        "--cluster-name=" + TrainingCertificates.CLUSTER);
+    return TrainingCertificates.nodeOptions(directory);
   }
 
   List<String> etcdOptions() {

@@ -3,6 +3,7 @@ package io.multiraft.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PlanTest {
@@ -43,6 +44,12 @@ class PlanTest {
 
   private static Plan plan(int starts) {
     return new Plan(
-        Sheet.ALL, starts, List.of(SystemKind.values()), 1, 1, 1, new ServerOptions("", 0));
+        Sheet.ALL,
+        starts,
+        List.of(SystemKind.values()),
+        1,
+        1,
+        1,
+        new ServerOptions("", 0, Optional.empty()));
   }
 }

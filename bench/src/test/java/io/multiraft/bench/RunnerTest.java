@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,7 +13,8 @@ class RunnerTest {
   void systemThatCannotStartIsReportedOnceAndTheOtherIsStillTried(@TempDir Path unbuilt)
       throws Exception {
     List<SystemKind> systems = List.of(SystemKind.MULTIRAFT, SystemKind.ETCD);
-    Plan threeStarts = new Plan(List.of(), 3, systems, 1, 1, 1, new ServerOptions("", 0));
+    Plan threeStarts =
+        new Plan(List.of(), 3, systems, 1, 1, 1, new ServerOptions("", 0, Optional.empty()));
     Results results = Results.create(unbuilt.resolve("results.json"));
 
     new Runner(unbuilt, unbuilt.resolve("run"), threeStarts, results).runColdStarts();

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
  * @param namespace empty for the cluster's namespace
  */
 public record GroupName(String name, Optional<String> namespace) {
-
   private static final Pattern IPV4 = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int MAX_GROUP_ID_DIGITS = 10;
 

@@ -3,7 +3,7 @@ package io.multiraft.node.train;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Starts programs of the running Java during a training. */
+/** Commands for the tools of the JDK that runs this process, such as keytool. */
 final class JdkTools {
   private JdkTools() {}
 

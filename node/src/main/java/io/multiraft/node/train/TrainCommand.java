@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -45,7 +46,6 @@ public final class TrainCommand implements Callable<Integer> {
   private static final int MIN_JAVA = 25;
 
   private static final int NODES = 3;
-
   private static final int LEADER_SECONDS = 60;
   private static final int POLL_MILLIS = 20;
 
@@ -128,18 +128,17 @@ public final class TrainCommand implements Callable<Integer> {
   }
 
   private static List<String> options(Path directory, int id, List<Integer> ports) {
-    return List.of(
+    List<String> options = new ArrayList<>(TrainingCertificates.nodeOptions(directory));
+    Collections.addAll(
+        options,
         "--data=" + directory.resolve("data-" + id),
         "--node-id=" + id,
         "--listen=127.0.0.1:" + ports.get(id - 1),
-        "--tls-cert=" + directory.resolve("node.crt"),
-        "--tls-key=" + directory.resolve("node.key"),
-        "--tls-ca=" + directory.resolve("ca.crt"),
-        "--cluster-name=" + TrainingCertificates.CLUSTER,
         // training may be on a slow machine, and snapshots belong to it
         "--election-timeout-millis=3000",
         "--snapshot-distance-entries=2000",
         "--shutdown-timeout-millis=2000");
+    return options;
   }
 
   private static void addGroups(List<RunningNode> nodes, List<Integer> ports)

@@ -17,7 +17,7 @@ import java.util.UUID;
 
 /** An authority with certificates for nodes and clients, made by Java's keytool. */
 public final class TrainingCertificates {
-  public static final String CLUSTER = "training";
+  private static final String CLUSTER = "training";
   private static final String AUTHORITY = "authority";
 
   /** By the names of their files. */
@@ -58,6 +58,15 @@ public final class TrainingCertificates {
     }
   }
 
+  /** Returns the command line options of a node that uses the files in this directory. */
+  public static List<String> nodeOptions(Path directory) {
+    return List.of(
+        "--tls-cert=" + directory.resolve("node.crt"),
+        "--tls-key=" + directory.resolve("node.key"),
+        "--tls-ca=" + directory.resolve("ca.crt"),
+        "--cluster-name=" + CLUSTER);
+  }
+
   private void issueSigned(String name, String role) throws IOException, InterruptedException {
     String names = "san=uri:multiraft://" + CLUSTER + "/" + role + ",ip:127.0.0.1";
     issue(name, "-signer", AUTHORITY, "-ext", names, "-ext", "eku=serverAuth,clientAuth");
@@ -65,7 +74,6 @@ public final class TrainingCertificates {
 
   private void issue(String name, String... options) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
-
     command.addAll(List.of("-genkeypair", "-alias", name, "-dname", "CN=" + name));
     command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-validity", "2"));
     command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString()));
@@ -73,7 +81,6 @@ public final class TrainingCertificates {
     command.addAll(List.of(options));
     ProcessBuilder builder = JdkTools.command("keytool", command).redirectErrorStream(true);
     builder.environment().put("STOREPASS", password);
-
     Process process = builder.start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), US_ASCII).strip();

@@ -53,7 +53,7 @@ public final class NodeChannels {
     return NettyChannelBuilder.forAddress(node)
         .eventLoopGroup(loops)
         .channelFactory(this::connection)
-        .withOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT) // as all connections
+        .withOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT) // not gRPC's own pool
         // connection() adds TLS, so that each connection uses the current certificate
         .usePlaintext()
         .proxyDetector(target -> null)
