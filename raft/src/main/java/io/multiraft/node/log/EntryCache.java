@@ -11,6 +11,11 @@ final class EntryCache {
   /** Approximate size of an entry's objects, so that empty entries count too. */
   private static final int ENTRY_OVERHEAD_BYTES = 64;
 
+  /**
+   * Little is kept only for followers: one that is down would fill the caches of all its groups.
+   */
+  private static final int PART_FOR_FOLLOWERS = 8;
+
   private static final int INITIAL_SLOTS = 8;
   private static final LogEntry[] NONE = {};
 
@@ -82,20 +87,22 @@ final class EntryCache {
   void markDurable(long index) {
     synchronized (this) {
       lastDurableIndex = Math.max(lastDurableIndex, index);
-      evictDownTo(maxBytes);
+      evictDownTo(maxBytes, lastDurableIndex);
     }
     budget.enforce();
   }
 
-  /** Evicts the durable entries up to this one. */
-  synchronized void evictUpTo(long index) {
-    compact(Math.min(index, lastDurableIndex) + 1);
+  /** Evicts the durable entries that are applied, except a few that followers lack. */
+  synchronized void evictApplied(long appliedIndex, long replicatedIndex) {
+    long evictable = Math.min(appliedIndex, lastDurableIndex);
+    compact(Math.min(evictable, replicatedIndex) + 1);
+    evictDownTo(maxBytes / PART_FOR_FOLLOWERS, evictable);
   }
 
   /** Evicts all durable entries, unless the cache was read since the last call. */
   synchronized void evictUnlessRecentlyUsed() {
     if (!recentlyUsed) {
-      evictDownTo(0);
+      evictDownTo(0, lastDurableIndex);
     }
     recentlyUsed = false;
   }
@@ -108,8 +115,8 @@ final class EntryCache {
     budget.unregister(this);
   }
 
-  private void evictDownTo(long limitBytes) {
-    while (bytes > limitBytes && firstIndex <= Math.min(lastIndex, lastDurableIndex)) {
+  private void evictDownTo(long limitBytes, long lastEvictable) {
+    while (bytes > limitBytes && firstIndex <= Math.min(lastIndex, lastEvictable)) {
       remove(firstIndex++);
     }
     shrink();

@@ -255,8 +255,8 @@ public final class GroupLog implements MemberLog {
   }
 
   @Override
-  public void evictUpTo(long index) {
-    cache.evictUpTo(index);
+  public void evictApplied(long appliedIndex, long replicatedIndex) {
+    cache.evictApplied(appliedIndex, replicatedIndex);
   }
 
   @Override

@@ -30,8 +30,12 @@ public interface MemberLog extends RaftLog {
   /** Frees the memory of the log. No other call follows. */
   void close();
 
-  /** The entries up to this index will hardly be read again, so they need not stay in memory. */
-  default void evictUpTo(long index) {}
+  /**
+   * Tells which entries will hardly be read again, so that they need not stay in memory.
+   *
+   * @param replicatedIndex no follower needs the entries up to here
+   */
+  default void evictApplied(long appliedIndex, long replicatedIndex) {}
 
   /**
    * Loads the end of the log into the processor's caches; its objects change with every write. The

@@ -29,8 +29,8 @@ public record NodeLogConfig(
   /** 64 MiB. */
   public static final long DEFAULT_MAX_PENDING_BYTES = 64L << 20;
 
-  /** 1 MiB. */
-  public static final long DEFAULT_GROUP_CACHE_BYTES = 1L << 20;
+  /** 8 MiB, as much as may be in flight to a follower. */
+  public static final long DEFAULT_GROUP_CACHE_BYTES = 8L << 20;
 
   /** 128 MiB. */
   public static final long DEFAULT_NODE_CACHE_BYTES = 128L << 20;

@@ -34,15 +34,32 @@ class EntryCacheTest {
       cache.append(index, NodeLogTest.entries(1, index, 1, 100).get(0));
     }
     cache.markDurable(1);
-    cache.evictUpTo(2);
+    cache.evictApplied(2, 3);
     assertThat(cache.get(1)).isNull();
     assertThat(cache.get(2)).isNotNull();
     cache.markDurable(3);
-    cache.evictUpTo(2);
+    cache.evictApplied(2, 3);
     assertThat(cache.get(2)).isNull();
     assertThat(cache.get(3)).isNotNull();
-    cache.evictUpTo(Long.MAX_VALUE);
+    cache.evictApplied(3, 3);
     assertThat(budget.bytes()).isZero();
+  }
+
+  @Test
+  void keepsMoreForTheStateMachineThanForAFollower() {
+    EntryCache cache = cache();
+    for (int index = 1; index <= 10; index++) {
+      cache.append(index, NodeLogTest.entries(1, index, 1, 100_000).get(0));
+    }
+    cache.markDurable(10);
+
+    cache.evictApplied(2, 0);
+    assertThat(cache.get(2)).isNull();
+    assertThat(cache.get(3)).isNotNull();
+
+    cache.evictApplied(10, 0);
+    assertThat(cache.get(9)).isNull();
+    assertThat(cache.get(10)).isNotNull();
   }
 
   private EntryCache cache() {

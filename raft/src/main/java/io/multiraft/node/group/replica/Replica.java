@@ -450,7 +450,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   public void applied(long index, List<CommittedEntry> commands, List<byte[]> results) {
     calls.applied(index, commands, results);
     snapshots.applied(commands);
-    log.evictUpTo(Math.min(index, core.replicatedIndex()));
+    log.evictApplied(index, core.replicatedIndex());
     if (status.applied(index, state.stateMachineStatus())) {
       loop.markDirty(this);
     }
