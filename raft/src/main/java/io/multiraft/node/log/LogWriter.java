@@ -161,7 +161,7 @@ final class LogWriter implements LogDriver.Steps {
               purger.spaceIsLow(driver.nanoTime());
             }
             purger.grownTo(durableOffset);
-            purger.afterSync(this::runInBackground);
+            purger.afterSync(this::runInBackground, space.isLow());
             if (purger.hasWork()) {
               driver.workAvailable();
             }

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes the oldest segment once no group needs an entry in it. What else is in it is written
  * again first, a few groups with each sync. When all of that is durable, a purged record is
- * written, and when that is durable too, the file is deleted in the background. On the writer's
- * thread.
+ * written, and when that is durable too, the file is deleted or made a spare, in the background. On
+ * the writer's thread.
  */
 final class SegmentPurger {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentPurger.class);
@@ -29,6 +29,9 @@ final class SegmentPurger {
 
   /** Groups compact a quarter of the log at once, since each compaction costs two large records. */
   private static final int RELEASED_PART_OF_LOG = 4;
+
+  /** As many as a log with the default bound releases at once. */
+  private static final int MAX_SPARES = 4;
 
   /** To write a tail of this size again costs less than a snapshot. */
   private static final long SMALL_TAIL_BYTES = 256 << 10;
@@ -181,28 +184,56 @@ final class SegmentPurger {
    * Everything written so far is durable: deletes the oldest segment if its purge is recorded.
    *
    * @param background runs the deletion, which takes many times as long as a sync
+   * @param spaceIsLow whether spares must be given up
    * @throws IOException if the deletion before has failed
    */
-  void afterSync(Executor background) throws IOException {
+  void afterSync(Executor background, boolean spaceIsLow) throws IOException {
     if (deletionFailure != null) {
       throw new IOException("cannot delete an old segment: " + deletionFailure, deletionFailure);
     }
-    if (inOrder.size() < 2 || state.purged().firstSequence() <= oldest().header().sequence()) {
-      return;
+    if (inOrder.size() > 1 && state.purged().firstSequence() > oldest().header().sequence()) {
+      removeOldest(background, spaceIsLow);
+    } else if (spaceIsLow && !deleting && segments.spares().count() > 0) {
+      start(background, segments.spares()::deleteAll);
     }
+  }
+
+  private void removeOldest(Executor background, boolean spaceIsLow) {
     Segment purged = inOrder.remove(0);
     segments.remove(purged);
     state.removeSegment(purged.header().baseOffset());
     pinnedAtReleases = -1;
-    deleting = true;
+    boolean recycled = !spaceIsLow && hasRoomForSpare();
     long firstKept = oldest().header().sequence();
-    background.execute(() -> deleteBefore(firstKept));
+    start(
+        background,
+        () -> {
+          if (recycled) {
+            segments.spares().add(purged, segmentBytes);
+          }
+          segments.deleteBefore(firstKept);
+        });
     askToRelease(pinningGroups(), false); // else a log that is beyond its bound would never shrink
   }
 
-  private void deleteBefore(long sequence) {
+  /** Spares count against the log's bound, so they need no larger disk. */
+  private boolean hasRoomForSpare() {
+    int spares = segments.spares().count();
+    return spares < MAX_SPARES && olderBytes() + spares * segmentBytes < maxLogBytes;
+  }
+
+  private interface Deletion {
+    void run() throws IOException;
+  }
+
+  private void start(Executor background, Deletion deletion) {
+    deleting = true;
+    background.execute(() -> run(deletion));
+  }
+
+  private void run(Deletion deletion) {
     try {
-      segments.deleteBefore(sequence);
+      deletion.run();
       deleting = false;
     } catch (Throwable t) {
       LOG.warn("Failed to delete an old segment: {}", t.toString()); // the writer may have stopped

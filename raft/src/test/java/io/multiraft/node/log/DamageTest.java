@@ -459,7 +459,10 @@ class DamageTest {
   }
 
   private static List<Path> segments(SimulatedFiles files) throws IOException {
-    return files.copyAsDurable().list(LOG).stream().map(LOG::resolve).toList();
+    return files.copyAsDurable().list(LOG).stream()
+        .filter(name -> name.endsWith(".seg"))
+        .map(LOG::resolve)
+        .toList();
   }
 
   private static void submitAndAwait(NodeLog log, GroupLog group) throws Exception {

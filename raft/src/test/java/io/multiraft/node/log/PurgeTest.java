@@ -88,7 +88,7 @@ class PurgeTest {
       assertThat(files.list(LOG)).hasSizeGreaterThan(10);
       log.submit(new Batch(Runnable::run).add(new LifecycleRecord.GroupRemoved(1, "uid-1")));
       driver.drain();
-      assertThat(files.list(LOG)).hasSize(1);
+      assertThat(files.list(LOG)).filteredOn(name -> name.endsWith(".seg")).hasSize(1);
     }
     try (NodeLog log = open()) {
       assertThat(log.recovered().groups()).isEmpty();

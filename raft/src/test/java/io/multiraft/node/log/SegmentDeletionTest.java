@@ -147,7 +147,8 @@ class SegmentDeletionTest {
                 FileLayer.class.getClassLoader(),
                 new Class<?>[] {FileLayer.class},
                 (proxy, method, arguments) -> {
-                  if (method.getName().equals("delete")) {
+                  if (List.of("delete", "rename").contains(method.getName())
+                      && arguments[0].toString().endsWith(".seg")) {
                     beforeDeletion();
                   }
                   try {

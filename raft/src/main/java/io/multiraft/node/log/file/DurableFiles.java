@@ -30,6 +30,14 @@ public final class DurableFiles {
     return files.create(directory.resolve(temporary));
   }
 
+  /** Makes an existing file the temporary file for {@code name}, with its content. */
+  public static FileLayer.OpenFile reuseAsTemporary(FileLayer files, Path file, String name)
+      throws IOException {
+    Path temporary = file.resolveSibling(name + TEMPORARY_SUFFIX);
+    files.rename(file, temporary);
+    return files.openForWrite(temporary);
+  }
+
   /** Replaces {@code name} with its synced temporary file, durably. */
   public static void publish(FileLayer files, Path directory, String name) throws IOException {
     files.rename(directory.resolve(name + TEMPORARY_SUFFIX), directory.resolve(name));

@@ -9,18 +9,22 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 
 /**
- * Writes blocks to the newest segment, through one buffer outside the heap. The file is filled with
- * zeros ahead of the data, because a sync that also has to change the file's length takes about
- * half as long again. Not while syncs are large: then it costs more to write each byte twice.
+ * Writes blocks to the newest segment, through one buffer outside the heap. Unless it is a
+ * {@linkplain SpareSegments spare}, the file is filled with zeros ahead of the data, because a sync
+ * that also has to change the file's length takes about half as long again. Not while syncs are
+ * large: then it costs more to write each byte twice.
  */
 public final class SegmentWriter implements Closeable {
   private static final int BUFFER_BYTES = 1 << 20;
   private static final int ZERO_FILL_BYTES = 1 << 20;
   private static final int ZEROS_BYTES = 64 << 10;
   private static final int LARGE_SYNC_BYTES = 64 << 10;
+  private static final int PAGE_BYTES = 4 << 10;
   private static final int AVERAGED_SYNCS = 8;
   private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -33,7 +37,11 @@ public final class SegmentWriter implements Closeable {
   private Segment segment;
   private FileLayer.OpenFile file;
   private long bufferPosition;
-  private long zeroedTo;
+  private long allocatedTo;
+
+  /** The length that the file had as a spare; 0 if it is new. */
+  private long recycledBytes;
+
   private long meanSyncBytes;
   private long durableOffset;
   private boolean published;
@@ -44,7 +52,7 @@ public final class SegmentWriter implements Closeable {
     this.owner = owner;
     this.segmentBytes = segmentBytes;
     this.buffer =
-        ByteBuffer.allocateDirect((int) Math.min(BUFFER_BYTES, segmentBytes))
+        ByteBuffer.allocateDirect((int) Math.min(BUFFER_BYTES, segmentBytes) + PAGE_BYTES)
             .order(ByteOrder.LITTLE_ENDIAN);
   }
 
@@ -60,10 +68,16 @@ public final class SegmentWriter implements Closeable {
             owner.incarnation());
     String name = SegmentName.of(sequence);
     segment = new Segment(segments.directory().resolve(name), header);
-    file = DurableFiles.createTemporary(segments.files(), segments.directory(), name);
-    buffer.clear().put(header.encode());
+    Optional<Path> spare = segments.spares().take();
+    file =
+        spare.isPresent()
+            ? DurableFiles.reuseAsTemporary(segments.files(), spare.get(), name)
+            : DurableFiles.createTemporary(segments.files(), segments.directory(), name);
+    recycledBytes = file.size();
+    clearBuffer();
+    buffer.put(header.encode());
     bufferPosition = 0;
-    zeroedTo = 0;
+    allocatedTo = recycledBytes;
     durableOffset = baseOffset;
     published = false;
   }
@@ -172,21 +186,30 @@ public final class SegmentWriter implements Closeable {
   }
 
   private void flush() throws IOException {
-    buffer.flip();
-    int count = buffer.remaining();
-    file.write(buffer, bufferPosition);
-    bufferPosition += count;
-    buffer.clear();
+    long end = bufferPosition + buffer.position();
+    long pageEnd = Math.min(recycledBytes, (end + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES);
+    if (pageEnd > end && pageEnd - PAGE_BYTES >= bufferPosition) {
+      // To change only a part of an old page, the kernel would first read it from the disk.
+      buffer.limit(buffer.capacity()).put(zeros.clear().limit((int) (pageEnd - end)));
+    }
+    file.write(buffer.flip(), bufferPosition);
+    bufferPosition = end;
+    clearBuffer();
+  }
+
+  /** Leaves room to fill up the last page. */
+  private void clearBuffer() {
+    buffer.clear().limit(buffer.capacity() - PAGE_BYTES);
   }
 
   private void zeroFill() throws IOException {
-    if (bufferPosition <= zeroedTo || !zeroFillAhead || meanSyncBytes >= LARGE_SYNC_BYTES) {
+    if (bufferPosition <= allocatedTo || !zeroFillAhead || meanSyncBytes >= LARGE_SYNC_BYTES) {
       return;
     }
     long to = (bufferPosition / ZERO_FILL_BYTES + 1) * ZERO_FILL_BYTES;
-    zeroedTo = Math.max(bufferPosition, Math.min(to, segmentBytes));
-    for (long at = bufferPosition; at < zeroedTo; at += zeros.limit()) {
-      zeros.clear().limit((int) Math.min(zeros.capacity(), zeroedTo - at));
+    allocatedTo = Math.max(bufferPosition, Math.min(to, segmentBytes));
+    for (long at = bufferPosition; at < allocatedTo; at += zeros.limit()) {
+      zeros.clear().limit((int) Math.min(zeros.capacity(), allocatedTo - at));
       file.write(zeros, at);
     }
   }

@@ -12,11 +12,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Segments {
   private final FileLayer files;
   private final Path directory;
+  private final SpareSegments spares;
   private final ConcurrentSkipListMap<Long, Segment> byBaseOffset = new ConcurrentSkipListMap<>();
 
   public Segments(FileLayer files, Path directory) {
     this.files = files;
     this.directory = directory;
+    this.spares = new SpareSegments(files, directory);
   }
 
   public FileLayer files() {
@@ -25,6 +27,10 @@ public final class Segments {
 
   public Path directory() {
     return directory;
+  }
+
+  public SpareSegments spares() {
+    return spares;
   }
 
   public void add(Segment segment) {
