@@ -1,7 +1,5 @@
 package io.multiraft.node.train;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.io.IOException;
@@ -10,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a {@link TrainingLoad} in a process of its own. Clients share much code with nodes, and Java
@@ -36,23 +33,11 @@ final class LoadProcess {
     arguments.add(LoadProcess.class.getName());
     arguments.addAll(List.of(directory.toString(), Integer.toString(seconds)));
     ports.forEach(port -> arguments.add(port.toString()));
-    Path log = directory.resolve("load.log");
-    Process load =
-        JdkTools.command("java", arguments)
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      if (!load.waitFor((long) seconds + EXTRA_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("the load has not ended " + EXTRA_SECONDS + " s after its time");
-      }
-    } finally {
-      load.destroyForcibly();
-    }
-    if (load.exitValue() != 0) {
-      String errors = new String(Files.readAllBytes(log), UTF_8).strip();
-      throw new IOException("the load ended with exit code " + load.exitValue() + ": " + errors);
-    }
+    JdkTools.run(
+        "the load",
+        JdkTools.command("java", arguments),
+        directory.resolve("load.log"),
+        (long) seconds + EXTRA_SECONDS);
     return Long.parseLong(Files.readString(directory.resolve(RESULT_FILE)));
   }
 

@@ -19,6 +19,7 @@ import java.util.UUID;
 public final class TrainingCertificates {
   private static final String CLUSTER = "training";
   private static final String AUTHORITY = "authority";
+  private static final int KEYTOOL_SECONDS = 120;
 
   /** By the names of their files. */
   private static final Map<String, String> ROLES =
@@ -79,14 +80,9 @@ public final class TrainingCertificates {
     command.addAll(List.of("-storetype", "PKCS12", "-keystore", store.toString()));
     command.addAll(List.of("-storepass:env", "STOREPASS"));
     command.addAll(List.of(options));
-    ProcessBuilder builder = JdkTools.command("keytool", command).redirectErrorStream(true);
+    ProcessBuilder builder = JdkTools.command("keytool", command);
     builder.environment().put("STOREPASS", password);
-    Process process = builder.start();
-    process.getOutputStream().close();
-    String output = new String(process.getInputStream().readAllBytes(), US_ASCII).strip();
-    if (process.waitFor() != 0) {
-      throw new IOException("keytool failed: " + output);
-    }
+    JdkTools.run("keytool", builder, directory.resolve("keytool.log"), KEYTOOL_SECONDS);
   }
 
   private void export() throws IOException, GeneralSecurityException {
