@@ -2,6 +2,10 @@ package io.multiraft.node.etcd;
 
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseRevokeRequest;
+import io.etcd.jetcd.api.LeaseTimeToLiveRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.TxnRequest;
@@ -170,18 +174,7 @@ public final class EtcdServer implements AutoCloseable {
                     CallTracing.ofProcess().stream())
                 .toList(),
             List.of(callTracker, new RequestMetrics(meters)));
-    directMethods =
-        List.of(
-            services.direct(
-                KVGrpc.getRangeMethod(), RangeRequest.parser(), KvService::isOneKey, kv::range),
-            services.direct(KVGrpc.getPutMethod(), PutRequest.parser(), put -> true, kv::put),
-            services.direct(
-                KVGrpc.getTxnMethod(), TxnRequest.parser(), KvService::isOneKey, kv::txn),
-            services.direct(
-                KVGrpc.getDeleteRangeMethod(),
-                DeleteRangeRequest.parser(),
-                KvService::isOneKey,
-                kv::deleteRange));
+    directMethods = directMethods(services, kv, leases);
     server =
         services
             .addTo(NettyServerBuilder.forAddress(address))
@@ -224,6 +217,24 @@ public final class EtcdServer implements AutoCloseable {
     periodicTasks.every(config.timeouts().progressMillis(), watches::sendProgress);
     periodicTasks.every(calls.timeoutCheckMillis(), calls::expireCalls);
     periodicTasks.every(CHECK_MILLIS, health::update);
+  }
+
+  private static List<DirectMethod<?, ?>> directMethods(
+      EtcdServices services, KvService kv, LeaseService leases) {
+    return List.of(
+        services.direct(KVGrpc.getRangeMethod(), RangeRequest.parser(), kv::range),
+        services.direct(KVGrpc.getPutMethod(), PutRequest.parser(), kv::put),
+        services.direct(KVGrpc.getTxnMethod(), TxnRequest.parser(), KvService::hasFewOps, kv::txn),
+        services.direct(
+            KVGrpc.getDeleteRangeMethod(), DeleteRangeRequest.parser(), kv::deleteRange),
+        services.direct(
+            LeaseGrpc.getLeaseGrantMethod(), LeaseGrantRequest.parser(), leases::leaseGrant),
+        services.direct(
+            LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.parser(), leases::leaseRevoke),
+        services.direct(
+            LeaseGrpc.getLeaseTimeToLiveMethod(),
+            LeaseTimeToLiveRequest.parser(),
+            leases::leaseTimeToLive));
   }
 
   /**

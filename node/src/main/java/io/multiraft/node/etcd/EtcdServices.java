@@ -30,6 +30,12 @@ record EtcdServices(
     List<ServerStreamTracer.Factory> observers) {
   /** Returns a method of a service, with the same checks and observers. */
   <Q, R extends MessageLite> DirectMethod<Q, R> direct(
+      MethodDescriptor<Q, R> method, Parser<Q> requests, ServerCalls.UnaryMethod<Q, R> service) {
+    return direct(method, requests, any -> true, service);
+  }
+
+  /** The same for only some of its requests. */
+  <Q, R extends MessageLite> DirectMethod<Q, R> direct(
       MethodDescriptor<Q, R> method,
       Parser<Q> requests,
       Predicate<Q> isShort,

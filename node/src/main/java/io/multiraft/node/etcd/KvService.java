@@ -32,6 +32,8 @@ import java.util.concurrent.CompletableFuture;
  * that the group knows by name.
  */
 public final class KvService extends KVGrpc.KVImplBase {
+  private static final int FEW_OPS = 8;
+
   private final UnaryCalls calls;
 
   public KvService(UnaryCalls calls) {
@@ -50,37 +52,20 @@ public final class KvService extends KVGrpc.KVImplBase {
     Caller caller = Caller.current();
     CompletableFuture<Void> barrier = barrier(group, caller, request.getSerializable());
     Callable<RangeResponse> read = () -> read(group, caller, request);
-    if (isOneKey(request)) {
+    if (request.getRangeEnd().isEmpty()) {
       calls.answerShortRead(observer, barrier, read);
     } else {
-      calls.answerRead(observer, barrier, read);
+      calls.answerReadBySize(observer, barrier, () -> group.store().isQuickRead(request), read);
     }
   }
 
-  static boolean isOneKey(RangeRequest request) {
-    return request.getRangeEnd().isEmpty();
+  /** Whether an event loop has the time to validate it. */
+  static boolean hasFewOps(TxnRequest request) {
+    return hasFewOps(request.getSuccessList()) && hasFewOps(request.getFailureList());
   }
 
-  static boolean isOneKey(DeleteRangeRequest request) {
-    return request.getRangeEnd().isEmpty();
-  }
-
-  /** Whether it answers with one key at most, as the transactions of a kube-apiserver do. */
-  static boolean isOneKey(TxnRequest request) {
-    return isOneKey(request.getSuccessList()) && isOneKey(request.getFailureList());
-  }
-
-  private static boolean isOneKey(List<RequestOp> branch) {
-    if (branch.size() != 1) {
-      return branch.isEmpty();
-    }
-    RequestOp op = branch.get(0);
-    return switch (op.getRequestCase()) {
-      case REQUEST_PUT -> true;
-      case REQUEST_RANGE -> isOneKey(op.getRequestRange());
-      case REQUEST_DELETE_RANGE -> isOneKey(op.getRequestDeleteRange());
-      case REQUEST_TXN, REQUEST_NOT_SET -> false;
-    };
+  private static boolean hasFewOps(List<RequestOp> branch) {
+    return branch.size() <= FEW_OPS && branch.stream().noneMatch(RequestOp::hasRequestTxn);
   }
 
   /**
@@ -150,9 +135,10 @@ public final class KvService extends KVGrpc.KVImplBase {
       return;
     }
     Caller caller = Caller.current();
-    calls.answerRead(
+    calls.answerReadBySize(
         observer,
         barrier(group, caller, KvRequests.isSerializable(request)),
+        () -> group.store().isQuickRead(request),
         () -> read(group, caller, request));
   }
 

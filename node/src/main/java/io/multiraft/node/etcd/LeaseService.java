@@ -59,7 +59,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public void leaseGrant(LeaseGrantRequest request, StreamObserver<LeaseGrantResponse> observer) {
     GroupEndpoint group = CallContext.GROUP.get();
     long id = request.getID() == 0 ? newId() : request.getID();
-    calls.answerLater(
+    calls.answerWrite(
         observer,
         grant(group, Caller.current(), request.toBuilder().setID(id).build()),
         result -> {
@@ -75,7 +75,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
   public void leaseRevoke(
       LeaseRevokeRequest request, StreamObserver<LeaseRevokeResponse> observer) {
     GroupEndpoint group = CallContext.GROUP.get();
-    calls.answerLater(
+    calls.answerWrite(
         observer,
         Caller.current().append(group, new KvCommand.LeaseRevoke(request)),
         result -> {
@@ -129,8 +129,11 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
       LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> observer) {
     GroupEndpoint group = CallContext.GROUP.get();
     Caller caller = Caller.current();
-    calls.answerRead(
-        observer, group.server().readBarrier(), () -> timeToLive(group, caller, request));
+    calls.answerReadBySize(
+        observer,
+        group.server().readBarrier(),
+        () -> !request.getKeys(),
+        () -> timeToLive(group, caller, request));
   }
 
   private static LeaseTimeToLiveResponse timeToLive(

@@ -18,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,7 +114,9 @@ public final class UnaryCalls {
   /** Responds to a read after the read barrier, with a timeout like {@link #answerLater}. */
   <T extends MessageLite> void answerRead(
       StreamObserver<T> observer, CompletableFuture<Void> barrier, Callable<T> read) {
-    answerRead(observer, barrier, read, CallContext.EXECUTOR.get(), Runnable::run);
+    PendingAnswer<Void> answer =
+        pendingRead(observer, read, CallContext.EXECUTOR.get(), Runnable::run);
+    barrier.whenCompleteAsync(answer, answer.executor);
   }
 
   /**
@@ -122,19 +125,33 @@ public final class UnaryCalls {
    */
   <T extends MessageLite> void answerShortRead(
       StreamObserver<T> observer, CompletableFuture<Void> barrier, Callable<T> read) {
-    answerRead(observer, barrier, read, CallContext.SHORT_TASKS.get(), CallContext.EXECUTOR.get());
+    PendingAnswer<Void> answer =
+        pendingRead(observer, read, CallContext.SHORT_TASKS.get(), CallContext.EXECUTOR.get());
+    barrier.whenCompleteAsync(answer, answer.executor);
+  }
+
+  /**
+   * Like one of the two above, for a read whose size depends on the state.
+   *
+   * @param isShort asked after the barrier, since the state may grow until then
+   */
+  <T extends MessageLite> void answerReadBySize(
+      StreamObserver<T> observer,
+      CompletableFuture<Void> barrier,
+      BooleanSupplier isShort,
+      Callable<T> read) {
+    PendingAnswer<Void> answer =
+        pendingRead(observer, read, CallContext.EXECUTOR.get(), Runnable::run);
+    answer.isShort = isShort;
+    barrier.whenCompleteAsync(answer::acceptBySize, CallContext.SHORT_TASKS.get());
   }
 
   /**
    * @param executor runs the read
    * @param large sends large responses
    */
-  private <T extends MessageLite> void answerRead(
-      StreamObserver<T> observer,
-      CompletableFuture<Void> barrier,
-      Callable<T> read,
-      Executor executor,
-      Executor large) {
+  private <T extends MessageLite> PendingAnswer<Void> pendingRead(
+      StreamObserver<T> observer, Callable<T> read, Executor executor, Executor large) {
     UnreadResponses.Call unread = unread(observer);
     PendingAnswer<Void> answer =
         new PendingAnswer<>(
@@ -145,7 +162,7 @@ public final class UnaryCalls {
               answer.abandon();
               unread.release();
             });
-    barrier.whenCompleteAsync(answer, executor);
+    return answer;
   }
 
   private <T extends MessageLite> void answerRead(
@@ -236,6 +253,7 @@ public final class UnaryCalls {
 
     private transient StreamObserver<?> observer;
     private transient Consumer<S> answer;
+    private transient BooleanSupplier isShort;
     private final transient Executor executor;
     private final transient Set<CallTimeouts.PendingCall> timeoutStep;
 
@@ -252,6 +270,16 @@ public final class UnaryCalls {
       complete(value, failure);
     }
 
+    /** Responds on this thread if that is short, else on the executor. */
+    void acceptBySize(S value, Throwable failure) {
+      BooleanSupplier unlessAbandoned = isShort;
+      if (unlessAbandoned == null || failure != null || unlessAbandoned.getAsBoolean()) {
+        accept(value, failure);
+      } else {
+        executor.execute(() -> accept(value, null));
+      }
+    }
+
     /**
      * Forgets a cancelled call and its request, which no limit counts any more. Without a leader
      * the future keeps this object for seconds.
@@ -261,6 +289,7 @@ public final class UnaryCalls {
       if (!getAndSet(true)) {
         observer = null;
         answer = null;
+        isShort = null;
       }
     }
 

@@ -178,6 +178,16 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
     }
   }
 
+  /** Whether {@link #range} would now take only microseconds. Any thread. */
+  public boolean isQuickRead(RangeRequest request) {
+    return QuickWork.isQuickRead(store, request);
+  }
+
+  /** The same for {@link #readOnlyTxn}. */
+  public boolean isQuickRead(TxnRequest request) {
+    return QuickWork.isQuickRead(store, request);
+  }
+
   /** Whether the revision was compacted while it was being read: the read must be repeated. */
   private static boolean wasCompactedMeanwhile(KvException e, RevisionStore seen, long revision) {
     return e.error() == KvError.COMPACTED && revision < seen.compactedRevision();
@@ -335,12 +345,12 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
     return results;
   }
 
-  /** Whether these are {@link QuickCommands}, without anything to free or many to notify. */
+  /** Whether this is {@link QuickWork}, without anything to free or many to notify. */
   @Override
   public boolean isQuick(List<CommittedEntry> batch) {
     return !store.hasVersionsToFree()
         && listeners.size() <= MAX_QUICKLY_NOTIFIED
-        && QuickCommands.isQuick(store, batch);
+        && QuickWork.isQuick(store, batch);
   }
 
   private byte[] apply(RevisionStore written, CommittedEntry entry) {

@@ -383,6 +383,11 @@ final class RevisionStore {
     log.forEach(from, to, visitor);
   }
 
+  /** The history of one key, or a view of those in a range. */
+  Iterable<KeyHistory> histories(ByteString key, ByteString rangeEnd) {
+    return keys.in(key, rangeEnd);
+  }
+
   /** Visits the histories of all keys, in order. */
   void forEachHistory(Consumer<KeyHistory> visitor) {
     keys.all().forEach(visitor);

@@ -24,6 +24,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.etcd.transport.CallHeaders;
+import io.multiraft.node.kv.KeyRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -116,8 +117,8 @@ final class TrainingLoad implements AutoCloseable {
   }
 
   /**
-   * Half of all requests are writes; every tenth is a transaction, some ask for a lease. Most have
-   * a deadline.
+   * Half of all requests are writes; every tenth is a transaction, some ask for a lease or a
+   * prefix. Most have a deadline.
    */
   private void send(Channel client, int turn) {
     ByteString key = ByteString.copyFrom("/registry/pods/" + turn % KEYS, UTF_8);
@@ -145,6 +146,10 @@ final class TrainingLoad implements AutoCloseable {
           answer());
     } else if (turn / clients.size() % 2 == 0) {
       kv.put(put, answer());
+    } else if (turn % 13 == 0) {
+
+      kv.range(
+          get.toBuilder().setRangeEnd(KeyRange.ofPrefix(key).to().orElseThrow()).build(), answer());
     } else {
       kv.range(get, answer());
     }

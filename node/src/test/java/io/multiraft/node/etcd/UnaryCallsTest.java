@@ -19,12 +19,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UnaryCallsTest {
   private final List<Throwable> fatal = new ArrayList<>();
   private final List<Throwable> told = new ArrayList<>();
   private final UnaryCalls calls = new UnaryCalls(8_000, fatal::add);
+  private final CompletableFuture<Void> barrier = new CompletableFuture<>();
+  private final CompletableFuture<WeakReference<RangeRequest>> received = new CompletableFuture<>();
+  private final List<Runnable> forWorkers = new ArrayList<>();
+  private int shortLimit;
+  private Server server;
+  private ManagedChannel channel;
   private final StreamObserver<String> client =
       new StreamObserver<>() {
         @Override
@@ -50,11 +59,10 @@ class UnaryCallsTest {
     assertThat(fatal).isEmpty();
   }
 
-  /** Clients with short deadlines ask a group without a leader again and again. */
-  @Test
-  void cancelledReadKeepsNoRequestWhileItsBarrierIsPending() throws Exception {
-    CompletableFuture<Void> barrier = new CompletableFuture<>();
-    CompletableFuture<WeakReference<RangeRequest>> received = new CompletableFuture<>();
+  /**
+   * Starts a read that waits for the barrier. Its response has the request's limit as its count.
+   */
+  private Future<RangeResponse> startRead() throws Exception {
     KVGrpc.KVImplBase service =
         new KVGrpc.KVImplBase() {
           @Override
@@ -62,39 +70,68 @@ class UnaryCallsTest {
             Context.current()
                 .withValues(
                     CallContext.EXECUTOR,
+                    forWorkers::add,
+                    CallContext.SHORT_TASKS,
                     Runnable::run,
                     CallContext.UNREAD_RESPONSES,
                     new UnreadResponses(Runnable::run))
                 .run(
                     () ->
-                        calls.answerRead(
+                        calls.answerReadBySize(
                             observer,
                             barrier,
+                            () -> request.getLimit() <= shortLimit,
                             () -> RangeResponse.newBuilder().setCount(request.getLimit()).build()));
             received.complete(new WeakReference<>(request));
           }
         };
     String name = InProcessServerBuilder.generateName();
-    Server server = InProcessServerBuilder.forName(name).addService(service).build().start();
-    ManagedChannel channel = InProcessChannelBuilder.forName(name).build();
-    try {
-      Future<RangeResponse> call =
-          KVGrpc.newFutureStub(channel).range(RangeRequest.newBuilder().setLimit(1).build());
-      WeakReference<RangeRequest> request = received.get(60, TimeUnit.SECONDS);
-      call.cancel(true);
+    server = InProcessServerBuilder.forName(name).addService(service).build().start();
+    channel = InProcessChannelBuilder.forName(name).build();
+    Future<RangeResponse> call =
+        KVGrpc.newFutureStub(channel).range(RangeRequest.newBuilder().setLimit(1).build());
+    received.get(60, TimeUnit.SECONDS);
+    return call;
+  }
 
-      Awaitility.await("the request is collected")
-          .atMost(60, TimeUnit.SECONDS)
-          .until(
-              () -> {
-                System.gc();
-                return request.get() == null;
-              });
-      assertThat(barrier.getNumberOfDependents()).isEqualTo(1);
-    } finally {
+  @AfterEach
+  void stop() {
+    if (channel != null) {
       channel.shutdownNow();
       server.shutdownNow();
     }
+  }
+
+  /** Clients with short deadlines ask a group without a leader, or a busy node, again and again. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void cancelledReadKeepsNoRequestWhileItWaits(boolean forAWorker) throws Exception {
+    Future<RangeResponse> call = startRead();
+    if (forAWorker) {
+      barrier.complete(null);
+    }
+    call.cancel(true);
+    Awaitility.await("the request is collected")
+        .atMost(60, TimeUnit.SECONDS)
+        .until(
+            () -> {
+              System.gc();
+              return received.get().get() == null;
+            });
+    assertThat(forAWorker ? forWorkers.size() : barrier.getNumberOfDependents()).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void sizeAfterTheBarrierDecidesWhoReads(boolean isShort) throws Exception {
+    shortLimit = isShort ? 0 : 1;
+    Future<RangeResponse> call = startRead();
+    shortLimit = isShort ? 1 : 0;
+    barrier.complete(null);
+
+    assertThat(forWorkers).hasSize(isShort ? 0 : 1);
+    forWorkers.forEach(Runnable::run);
+    assertThat(call.get(60, TimeUnit.SECONDS).getCount()).isOne();
   }
 
   @Test

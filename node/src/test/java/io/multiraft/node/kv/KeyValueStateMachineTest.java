@@ -15,6 +15,7 @@ import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrantResponse;
+import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
@@ -304,7 +305,7 @@ class KeyValueStateMachineTest {
   }
 
   @Test
-  void fewCommandsForSingleKeysAreQuick() {
+  void fewCommandsForFewKeysAreQuick() {
     KvCommand txn = txnOf(RangeRequest.newBuilder());
     DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(bytes("a"));
     Compare range = Compare.newBuilder().setKey(bytes("a")).setRangeEnd(bytes("z")).build();
@@ -314,20 +315,62 @@ class KeyValueStateMachineTest {
     assertThat(isQuick(Collections.nCopies(9, txn).toArray(KvCommand[]::new))).isFalse();
     assertThat(
             List.of(
-                txnOf(RangeRequest.newBuilder().setRangeEnd(bytes("z"))),
                 txnOf(RangeRequest.newBuilder().setRevision(1)),
                 txnOf(RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder())),
-                txnOf(RequestOp.newBuilder().setRequestDeleteRange(delete.setRangeEnd(bytes("z")))),
-                new KvCommand.DeleteRange(delete.build()),
-                new KvCommand.Txn(TxnRequest.newBuilder().addCompare(range).build()),
                 new KvCommand.LeaseKeepAlive(Collections.nCopies(33, 1L))))
         .noneMatch(this::isQuick);
+    List<KvCommand> ofRanges =
+        List.of(
+            txnOf(RangeRequest.newBuilder().setRangeEnd(bytes("z"))),
+            txnOf(RequestOp.newBuilder().setRequestDeleteRange(delete.setRangeEnd(bytes("z")))),
+            new KvCommand.DeleteRange(delete.build()),
+            new KvCommand.Txn(TxnRequest.newBuilder().addCompare(range).build()));
+    putKeys(30);
+    assertThat(ofRanges).allMatch(this::isQuick);
+    putKeys(32);
+    assertThat(ofRanges).noneMatch(this::isQuick);
     put("a", "large".repeat(60_000));
     assertThat(isQuick(txn)).isFalse();
   }
 
+  private void putKeys(int count) {
+    for (int key = 0; key < count; key++) {
+      put("k" + key, "small");
+    }
+  }
+
+  private void assertQuickRead(RangeRequest.Builder read, boolean quick) {
+    TxnRequest txn =
+        TxnRequest.newBuilder().addFailure(RequestOp.newBuilder().setRequestRange(read)).build();
+    assertThat(machine.isQuickRead(read.build())).isEqualTo(quick);
+    assertThat(machine.isQuickRead(txn)).isEqualTo(quick);
+  }
+
   @Test
-  void putOfUserIsNotQuickIfItsLeaseHasManyKeys() {
+  void readIsQuickIfItVisitsFewKeys() {
+    putKeys(31);
+    assertQuickRead(all(), true);
+    putKeys(32);
+    assertQuickRead(all().setLimit(1), false); // all are counted
+    delete("k", "l");
+    assertQuickRead(all(), false);
+    compact(machine.revision());
+    assertQuickRead(all(), true);
+  }
+
+  @Test
+  void readOfManyBytesIsNotQuick() {
+    String large = "x".repeat(17_000);
+    assertQuickRead(all().setKey(bytes(large)), false);
+    put("a", large);
+    assertQuickRead(all(), false);
+    put("a", "small");
+    assertQuickRead(all(), true);
+    assertQuickRead(all().setRevision(2), false);
+  }
+
+  @Test
+  void commandsForALeaseWithManyKeysAreNotQuick() {
     PutRequest.Builder put = PutRequest.newBuilder().setKey(bytes("a")).setLease(1);
     KvCommand grant =
         new KvCommand.LeaseGrant(LeaseGrantRequest.newBuilder().setID(1).setTTL(60).build());
@@ -339,6 +382,10 @@ class KeyValueStateMachineTest {
       apply(new KvCommand.Put(put.setKey(bytes("k" + key)).build()), PutResponse.newBuilder());
     }
     assertThat(isQuick(ofUser)).isFalse();
+    KvCommand revoke = new KvCommand.LeaseRevoke(LeaseRevokeRequest.newBuilder().setID(1).build());
+    assertThat(isQuick(revoke)).isTrue();
+    put(put.setKey(bytes("one more")));
+    assertThat(isQuick(revoke)).isFalse();
   }
 
   @Test

@@ -125,7 +125,7 @@ public final class DirectCalls extends Http2FrameListenerDecorator {
         && data.getInt(data.readerIndex() + 1) == length;
   }
 
-  /** Returns false if the message is invalid, or its response may be large. */
+  /** Returns false if the message is invalid, or too much work for the event loop. */
   private <Q, R extends MessageLite> boolean start(
       Held call, DirectMethod<Q, R> method, ByteBuf data) {
     byte[] bytes = new byte[data.readableBytes() - MESSAGE_HEADER_BYTES];

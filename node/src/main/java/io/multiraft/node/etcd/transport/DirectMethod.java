@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * A unary method whose small requests take the short way of {@link DirectCalls}. Its handler must
  * not block, and must send no metadata.
  *
- * @param isShort whether the response to a request is sure to fit into one buffer
+ * @param isShort whether the handler takes only microseconds to start a request
  * @param handler the service behind all its interceptors
  * @param observers are told when each call starts and ends
  */

@@ -9,6 +9,9 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufOutputStream;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -51,6 +54,9 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
   private static final byte[] ENCODED_TRAILERS =
       ("\0" + (char) STATUS.length() + STATUS + (char) 1 + "0").getBytes(US_ASCII);
 
+  /** A longer response has several buffers, since Netty pools no larger ones. */
+  static final int MAX_BUFFER_BYTES = 1 << 20;
+
   private static final HexFormat ESCAPE = HexFormat.of().withUpperCase();
 
   private final DirectConnection connection;
@@ -72,24 +78,49 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
     int length = message.getSerializedSize();
     dataBytes = MESSAGE_HEADER_BYTES + length;
     int bytes = 2 * FRAME_HEADER_LENGTH + dataBytes + ENCODED_TRAILERS.length;
-    frames = connection.context().alloc().directBuffer(bytes, bytes);
+    frames = allocate(connection.context().alloc(), bytes);
     writeFrameHeader(dataBytes, Http2FrameTypes.DATA, 0);
     frames.writeByte(0).writeInt(length);
     try {
-      CodedOutputStream out =
-          CodedOutputStream.newInstance(frames.nioBuffer(frames.writerIndex(), length));
-      message.writeTo(out);
-      out.flush();
+      writeMessage(message, length);
     } catch (IOException e) {
       release();
       throw new UncheckedIOException(e);
     }
-    frames.writerIndex(frames.writerIndex() + length);
+
     writeFrameHeader(
         ENCODED_TRAILERS.length,
         Http2FrameTypes.HEADERS,
         Http2Flags.END_HEADERS | Http2Flags.END_STREAM);
     frames.writeBytes(ENCODED_TRAILERS);
+  }
+
+  private static ByteBuf allocate(ByteBufAllocator allocator, int bytes) {
+    if (bytes <= MAX_BUFFER_BYTES) {
+      return allocator.directBuffer(bytes, bytes);
+    }
+    CompositeByteBuf parts = allocator.compositeDirectBuffer(bytes / MAX_BUFFER_BYTES + 1);
+    try {
+      while (parts.capacity() < bytes) {
+        parts.capacity(parts.capacity() + Math.min(MAX_BUFFER_BYTES, bytes - parts.capacity()));
+      }
+      return parts;
+    } catch (OutOfMemoryError e) {
+      parts.release();
+      throw e;
+    }
+  }
+
+  private void writeMessage(MessageLite message, int length) throws IOException {
+    if (frames.nioBufferCount() > 1) {
+      message.writeTo(new ByteBufOutputStream(frames));
+      return;
+    }
+    CodedOutputStream out =
+        CodedOutputStream.newInstance(frames.nioBuffer(frames.writerIndex(), length));
+    message.writeTo(out);
+    out.flush();
+    frames.writerIndex(frames.writerIndex() + length);
   }
 
   private void writeFrameHeader(int length, byte type, int flags) {

@@ -87,7 +87,7 @@ class DirectCallsTest {
   private Server server;
   private Http2Client client;
 
-  /** Has no room for very large buffers. */
+  /** Has no room for very large responses. */
   private final class LimitedMemory extends AbstractByteBufAllocator {
     static final int MAX_BYTES = 40 << 20;
 
@@ -98,7 +98,7 @@ class DirectCallsTest {
 
     @Override
     protected ByteBuf newDirectBuffer(int bytes, int maxBytes) {
-      if (bytes > MAX_BYTES) {
+      if (memory.metric().usedDirectMemory() + bytes > MAX_BYTES) {
         throw new OutOfMemoryError("no direct memory, as the test has asked for");
       }
       return memory.directBuffer(bytes, maxBytes);
@@ -315,6 +315,15 @@ class DirectCallsTest {
     assertThat(response.status()).isEqualTo("5 no \"gr%C3%B6%C3%9Fe\": 5 %25%7E%0A.");
     assertThat(served.end.get()).isEqualTo("completed");
     assertThat(observed.take()).isEqualTo(Status.Code.NOT_FOUND);
+  }
+
+  /** The first buffer ends after the trailers, within them, and within the message. */
+  @ParameterizedTest
+  @ValueSource(ints = {-46, -45, -30, -22, 0, 2 << 20})
+  void responseInSeveralBuffersArrivesWhole(int moreBytes) throws Exception {
+    client.setting(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, 4 << 20);
+    client.frame(WINDOW_UPDATE, 0, 4 << 20);
+    assertAnswered(1, start(1, put(), true), response(DirectResponse.MAX_BUFFER_BYTES + moreBytes));
   }
 
   @Test
@@ -574,7 +583,7 @@ class DirectCallsTest {
   }
 
   @Test
-  void requestWithPossiblyLargeResponseIsLeftToGrpc() throws Exception {
+  void requestThatIsNotShortIsLeftToGrpc() throws Exception {
     PutRequest request = REQUEST.toBuilder().setPrevKv(true).build();
     client.call(1, put(), framed(request.toByteArray()));
     Served served = started.take();

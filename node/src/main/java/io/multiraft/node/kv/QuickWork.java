@@ -4,21 +4,25 @@ import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.multiraft.node.CommittedEntry;
+import java.util.Collection;
 import java.util.List;
 
 /**
- * Decides whether a batch is quick enough for an event loop: it has small commands for single keys
- * with small values. A write hashes the value that it replaces, and a command may return it. Used
- * by the writer.
+ * Decides whether a batch of commands or a read is quick enough for an event loop: it touches few
+ * keys with small values. A write hashes the value that it replaces, and a command may return it.
  */
-final class QuickCommands {
+final class QuickWork {
   private static final int MAX_COMMAND_BYTES = 16 << 10;
 
-  /** Of the values that a batch reads or replaces. */
-  private static final int MAX_VALUE_BYTES = 256 << 10;
+  /** Of the keys and values that a batch reads or replaces. */
+  private static final int MAX_BATCH_BYTES = 256 << 10;
+
+  /** The same for a read, of which a turn may have many. */
+  private static final int MAX_READ_BYTES = 16 << 10;
 
   /** They are decoded again to be applied, which for more costs as much as waking a worker. */
   private static final int MAX_DECODED_COMMANDS = 8;
@@ -26,13 +30,25 @@ final class QuickCommands {
   private static final int MAX_KEYS_AND_LEASES = 32;
 
   private final RevisionStore store;
-  private long valueBytes;
+  private long bytesLeft;
   private int keysAndLeases;
 
-  private QuickCommands(RevisionStore store) {
+  private QuickWork(RevisionStore store, int maxBytes) {
     this.store = store;
+    this.bytesLeft = maxBytes;
   }
 
+  /** Any thread. */
+  static boolean isQuickRead(RevisionStore store, RangeRequest read) {
+    return new QuickWork(store, MAX_READ_BYTES).fits(read);
+  }
+
+  /** Any thread. */
+  static boolean isQuickRead(RevisionStore store, TxnRequest read) {
+    return new QuickWork(store, MAX_READ_BYTES).fits(read);
+  }
+
+  /** Writer only. */
   static boolean isQuick(RevisionStore store, List<CommittedEntry> batch) {
     boolean onlyPuts = true;
     for (CommittedEntry entry : batch) {
@@ -41,10 +57,10 @@ final class QuickCommands {
       }
       onlyPuts &= KvCommand.isPut(entry.payload());
     }
-    if (onlyPuts && batch.size() * store.largestVersionBytes() <= MAX_VALUE_BYTES) {
+    if (onlyPuts && batch.size() * store.largestVersionBytes() <= MAX_BATCH_BYTES) {
       return true;
     }
-    return batch.size() <= MAX_DECODED_COMMANDS && new QuickCommands(store).fit(batch);
+    return batch.size() <= MAX_DECODED_COMMANDS && new QuickWork(store, MAX_BATCH_BYTES).fit(batch);
   }
 
   private boolean fit(List<CommittedEntry> batch) {
@@ -65,25 +81,28 @@ final class QuickCommands {
       }
       case TXN -> fits(((KvCommand.Txn) command).request());
       case LEASE_GRANT -> count(1);
+      case LEASE_REVOKE ->
+          keysOfLease(((KvCommand.LeaseRevoke) command).request().getID()).stream()
+              .allMatch(key -> fits(key, ByteString.EMPTY));
       case LEASE_KEEP_ALIVE -> count(((KvCommand.LeaseKeepAlive) command).leaseIds().size());
       case AS_USER -> fits(((KvCommand.AsUser) command).command());
       case AS_CLIENT -> fits(((KvCommand.AsClient) command).command());
-      case COMPACT,
-          LEASE_REVOKE,
-          LEASE_EXPIRE,
-          LEASE_EXTEND,
-          SET_QUOTA,
-          SPACE_ALARM,
-          AUTH,
-          SET_CLIENTS ->
-          false;
+      case COMPACT, LEASE_EXPIRE, LEASE_EXTEND, SET_QUOTA, SPACE_ALARM, AUTH, SET_CLIENTS -> false;
     };
   }
 
   /** Permission may be checked for each key of the lease. */
   private boolean fits(PutRequest put) {
-    return count(store.leases().find(put.getLease()).map(lease -> lease.keys().size()).orElse(0))
-        && fits(put.getKey(), ByteString.EMPTY);
+    return count(keysOfLease(put.getLease()).size()) && fits(put.getKey(), ByteString.EMPTY);
+  }
+
+  private Collection<ByteString> keysOfLease(long id) {
+    return store.leases().find(id).map(Lease::keys).orElse(List.of());
+  }
+
+  private boolean fits(RangeRequest read) {
+    return read.getRevision() == 0 // an older value may be larger
+        && fits(read.getKey(), read.getRangeEnd());
   }
 
   private boolean fits(TxnRequest txn) {
@@ -101,20 +120,29 @@ final class QuickCommands {
       case REQUEST_PUT -> fits(op.getRequestPut().getKey(), ByteString.EMPTY);
       case REQUEST_DELETE_RANGE ->
           fits(op.getRequestDeleteRange().getKey(), op.getRequestDeleteRange().getRangeEnd());
-      case REQUEST_RANGE ->
-          op.getRequestRange().getRevision() == 0 // an older value may be larger
-              && fits(op.getRequestRange().getKey(), op.getRequestRange().getRangeEnd());
+      case REQUEST_RANGE -> fits(op.getRequestRange());
       case REQUEST_TXN, REQUEST_NOT_SET -> false;
     };
   }
 
   private boolean fits(ByteString key, ByteString rangeEnd) {
-    if (!rangeEnd.isEmpty() || !count(1)) {
+    if (!count(1) || !countBytes((long) key.size() + rangeEnd.size())) {
       return false;
     }
-    KeyValue current = store.get(key, store.revision());
-    valueBytes += current == null ? 0 : KeyHistory.bytes(current);
-    return valueBytes <= MAX_VALUE_BYTES;
+    for (KeyHistory history : store.histories(key, rangeEnd)) {
+      KeyValue current = history.at(store.revision());
+      // a deleted key is visited, too
+      long bytes = current == null ? history.key().size() : KeyHistory.bytes(current);
+      if (!count(rangeEnd.isEmpty() ? 0 : 1) || !countBytes(bytes)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean countBytes(long more) {
+    bytesLeft -= more;
+    return bytesLeft >= 0;
   }
 
   private boolean count(int more) {
