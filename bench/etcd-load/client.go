@@ -145,6 +145,20 @@ func (c *client) get(group int, key string) (version int64, value []byte, err er
 	return response.Kvs[0].Version, response.Kvs[0].Value, nil
 }
 
+// list is like get, but also reads the keys that differ only in their last digit.
+func (c *client) list(group int, key string) (version int64, value []byte, err error) {
+	response, err := c.all.Get(c.groups[group], key[:len(key)-1], clientv3.WithPrefix())
+	if err != nil {
+		return 0, nil, err
+	}
+	for _, found := range response.Kvs {
+		if string(found.Key) == key {
+			return found.Version, found.Value, nil
+		}
+	}
+	return 0, nil, nil
+}
+
 func (c *client) compact() error {
 	return inParallel(len(c.groups), func(group int) error {
 		response, err := c.all.Get(c.groups[group], anyKey)

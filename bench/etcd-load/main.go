@@ -85,7 +85,7 @@ func execute(client *client, load *workload, line string) (string, error) {
 	var kind request
 	var outstanding, millis int
 	_, err := fmt.Sscanf(line, "run %s %d %d", &kind, &outstanding, &millis)
-	if err != nil || (kind != put && kind != get && kind != txn) {
+	if err != nil || (kind != put && kind != get && kind != list && kind != txn) {
 		return "", fmt.Errorf("unknown command %q", line)
 	}
 	result, err := load.run(kind, outstanding, time.Duration(millis)*time.Millisecond)

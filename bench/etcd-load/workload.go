@@ -18,15 +18,17 @@ const (
 type request string
 
 const (
-	put request = "PUT"
-	get request = "GET"
-	txn request = "TXN"
+	put  request = "PUT"
+	get  request = "GET"
+	list request = "LIST"
+	txn  request = "TXN"
 )
 
 type store interface {
 	put(group int, key, value string) error
 	putIf(group int, key, value string, minVersion int64) error
 	get(group int, key string) (version int64, value []byte, err error)
+	list(group int, key string) (version int64, value []byte, err error)
 }
 
 // workload is a closed loop: each slot has one request under way and its own key, so that the last
@@ -99,10 +101,11 @@ func (w *workload) verify() error {
 
 func (s *slot) run(kind request, start time.Time, duration time.Duration) (result, error) {
 	var seen result
+	read := map[request]func(int, string) (int64, []byte, error){get: s.store.get, list: s.store.list}[kind]
 	for began := time.Now(); began.Sub(start) < duration; began = time.Now() {
 		var failure error
-		if kind == get && s.acknowledged > 0 { // there must be something to read
-			version, value, err := s.store.get(s.group, s.key)
+		if read != nil && s.acknowledged > 0 { // there must be something to read
+			version, value, err := read(s.group, s.key)
 			if failure = err; err == nil {
 				if wrong := s.check(version, value); wrong != nil {
 					return seen, fmt.Errorf("a read was not linearizable: %w", wrong)

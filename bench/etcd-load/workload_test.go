@@ -32,6 +32,11 @@ func (k *oneKey) get(int, string) (int64, []byte, error) {
 	return int64(version), []byte(k.versions[version-1]), nil
 }
 
+// list never finds the key.
+func (k *oneKey) list(int, string) (int64, []byte, error) {
+	return 0, nil, nil
+}
+
 func writtenTwice(t *testing.T) (*workload, *oneKey) {
 	key := &oneKey{}
 	load := &workload{store: key, groups: 1}
@@ -51,6 +56,13 @@ func TestALostWriteIsFound(t *testing.T) {
 	key.behind = 1
 	if load.verify() == nil {
 		t.Error("the last write is missing, and verify accepts that")
+	}
+}
+
+func TestAListWithoutTheKeyIsFound(t *testing.T) {
+	load, _ := writtenTwice(t)
+	if _, err := load.run(list, 1, time.Minute); err == nil {
+		t.Error("the key is missing, and the load accepts that")
 	}
 }
 

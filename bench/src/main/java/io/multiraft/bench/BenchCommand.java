@@ -38,7 +38,7 @@ public final class BenchCommand implements Callable<Integer> {
       split = ",",
       description =
           "Only these workloads: one-1, one-64, one-512, one-1024 (puts to one group, with so many"
-              + " outstanding), gets-1, gets-64, gets-512, txns-1, txns-64, watches-64 (puts with"
+              + " outstanding), gets-1, gets-64, gets-512, lists-64, txns-1, txns-64, watches-64 (puts with"
               + " 2,000 idle watches), hundred-512, thousand-1024 (for multiraft only when named here),"
               + " cold-start (the first minute of new servers).")
   private List<String> only = List.of();

@@ -132,7 +132,7 @@ final class Cluster implements AutoCloseable {
     if (sheet.watches() > 0) {
       command("watch 0");
     }
-    if (sheet.request() != Request.GET) {
+    if (sheet.request() == Request.PUT || sheet.request() == Request.TXN) {
       compact();
     }
     return round;

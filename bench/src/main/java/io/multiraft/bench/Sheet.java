@@ -42,6 +42,7 @@ record Sheet(
           new Sheet("gets-1", Request.GET, 1, 1, ETCD_API),
           new Sheet("gets-64", Request.GET, 1, 64, ETCD_API),
           new Sheet("gets-512", Request.GET, 1, 512, ETCD_API),
+          new Sheet("lists-64", Request.LIST, 1, 64, ETCD_API),
           new Sheet("txns-1", Request.TXN, 1, 1, ETCD_API),
           new Sheet("txns-64", Request.TXN, 1, 64, ETCD_API),
           new Sheet("watches-64", Request.PUT, 1, 64, 2_000, ETCD_API),
@@ -87,6 +88,7 @@ record Sheet(
         switch (request) {
           case PUT -> "puts";
           case GET -> "gets";
+          case LIST -> "lists of ten keys";
           case TXN -> "transactions";
         },
         groups,

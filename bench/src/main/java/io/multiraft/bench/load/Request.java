@@ -7,6 +7,8 @@ public enum Request {
 
   /** Reads a value, linearizably. */
   GET,
+  /** Like a get, for a prefix of up to ten keys. Only through etcd's API. */
+  LIST,
   /** Like a put, in a transaction that compares the key first. Only through etcd's API. */
   TXN
 }
