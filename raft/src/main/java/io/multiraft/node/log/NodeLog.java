@@ -136,6 +136,11 @@ public final class NodeLog implements AutoCloseable {
     return low;
   }
 
+  /** Frees the space of old segments that were kept for recycling. Any thread; blocks. */
+  public void deleteSpares() throws IOException {
+    segments.spares().deleteAll();
+  }
+
   /** The state of the log when it was opened. */
   public RecoveredState recovered() {
     return recovered;

@@ -216,7 +216,7 @@ final class SegmentPurger {
     askToRelease(pinningGroups(), false); // else a log that is beyond its bound would never shrink
   }
 
-  /** Spares count against the log's bound, so they need no larger disk. */
+  /** Spares count against the log's bound, so they do not raise its peak size. */
   private boolean hasRoomForSpare() {
     int spares = segments.spares().count();
     return spares < MAX_SPARES && olderBytes() + spares * segmentBytes < maxLogBytes;

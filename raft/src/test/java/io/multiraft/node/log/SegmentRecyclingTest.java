@@ -99,6 +99,35 @@ class SegmentRecyclingTest {
     assertThat(segments()).hasSize(1);
   }
 
+  @Test
+  void logGoesOnAfterItsSparesAreDeleted() throws IOException {
+    open();
+    fillSegments(3);
+    compact();
+    files.delete(spares().get(0));
+    fillSegments(1);
+    assertThat(spares()).hasSize(1);
+
+    log.deleteSpares();
+    assertThat(spares()).isEmpty();
+    fillSegments(1);
+    assertThat(acknowledgedIndex).isEqualTo(written.size());
+  }
+
+  @Test
+  void lostWriteOfAHeaderFailsGroupsButNotTheNode() throws IOException {
+    open();
+    fillSegments(1);
+    compact();
+    byte[] old = files.bytes(spares().get(0)).clone();
+    fillSegments(2);
+    log.close();
+    System.arraycopy(old, 0, files.bytes(segments().get(1)), 0, PAGE_BYTES);
+
+    openLog();
+    assertThat(log.recovered().failedGroups()).hasSize(1);
+  }
+
   /** All entries have one size, so that old blocks begin where new ones would. */
   @Test
   void powerCutLosesNothingAndRevivesNothing() throws IOException {
@@ -172,7 +201,7 @@ class SegmentRecyclingTest {
         .toList();
   }
 
-  private void open() throws IOException {
+  private void openLog() throws IOException {
     NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1);
     identity.close();
     driver = new SteppedDriver();
@@ -185,6 +214,10 @@ class SegmentRecyclingTest {
             config,
             driver,
             e -> assertThat(e).hasRootCauseInstanceOf(SimulatedFiles.PowerCut.class));
+  }
+
+  private void open() throws IOException {
+    openLog();
     group =
         written.isEmpty()
             ? log.create(NodeLogTest.created(1, 1))

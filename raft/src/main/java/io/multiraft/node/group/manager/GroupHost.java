@@ -93,6 +93,7 @@ public final class GroupHost implements AutoCloseable {
     NodeIdentity identity = disk.identity();
     NodeLog log = disk.log();
     snapshots = disk.snapshots();
+    snapshots.onNoSpace(log::deleteSpares);
     NodeRef self = new NodeRef(identity.nodeId(), identity.incarnation());
     RecoveredState recovered = log.recovered();
     long heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(config.heartbeatMillis());

@@ -2,8 +2,8 @@ package io.multiraft.node.log.segment;
 
 import io.multiraft.node.log.file.DurableFiles;
 import io.multiraft.node.log.file.FileLayer;
-import io.multiraft.node.log.file.SegmentName;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Queue;
@@ -29,8 +29,8 @@ public final class SpareSegments {
 
   /** Takes the file of a purged segment out of the log, and keeps up to so many bytes of it. */
   public void add(Segment purged, long maxBytes) throws IOException {
-    if (!files.list(directory).contains(SegmentName.of(purged.header().sequence()))) {
-      return; // somebody else has deleted it, and nothing in it is needed
+    if (isGone(purged.file())) {
+      return;
     }
     Path spare =
         directory.resolve("spare-" + purged.header().sequence() + DurableFiles.TEMPORARY_SUFFIX);
@@ -40,18 +40,30 @@ public final class SpareSegments {
       if (file.size() > maxBytes) {
         file.truncate(maxBytes);
       }
+      // If the disk loses the new header, the old one would pass for that of a misplaced segment.
+      file.write(ByteBuffer.allocate(SegmentHeader.BYTES), 0);
+      file.sync();
     }
     spares.add(spare);
   }
 
   /** Returns a file, which then belongs to the caller. */
-  Optional<Path> take() {
-    return Optional.ofNullable(spares.poll());
+  Optional<Path> take() throws IOException {
+    Path spare = spares.poll();
+    while (spare != null && isGone(spare)) {
+      spare = spares.poll();
+    }
+    return Optional.ofNullable(spare);
   }
 
   public void deleteAll() throws IOException {
-    for (Path spare = spares.poll(); spare != null; spare = spares.poll()) {
-      files.delete(spare);
+    for (Optional<Path> spare = take(); spare.isPresent(); spare = take()) {
+      files.delete(spare.get());
     }
+  }
+
+  /** Somebody who is short of space may have deleted it. */
+  private boolean isGone(Path file) throws IOException {
+    return !files.list(directory).contains(file.getFileName().toString());
   }
 }

@@ -42,6 +42,13 @@ public final class SnapshotStore {
 
   private final Map<SnapshotName, PendingFile> pending = new HashMap<>();
 
+  private volatile Cleanup onNoSpace = () -> {};
+
+  /** Deletes files that the node can do without. */
+  public interface Cleanup {
+    void run() throws IOException;
+  }
+
   private SnapshotStore(FileLayer files, Path dataDirectory, long reserveBytes) {
     this.files = files;
     this.directory = dataDirectory.resolve(DIRECTORY_NAME);
@@ -62,6 +69,11 @@ public final class SnapshotStore {
     files.createDirectories(store.directory);
     store.load();
     return store;
+  }
+
+  /** Sets what is tried before a snapshot is refused for lack of space. */
+  public void onNoSpace(Cleanup cleanup) {
+    onNoSpace = cleanup;
   }
 
   private void load() throws IOException {
@@ -281,9 +293,16 @@ public final class SnapshotStore {
     return pendingFile;
   }
 
+  private boolean hasSpace(long bytes) throws IOException {
+    return files.usableBytes(directory) - reserveBytes >= bytes;
+  }
+
   private void requireSpace(long bytes) throws IOException {
-    long usableBytes = files.usableBytes(directory);
-    if (usableBytes - reserveBytes < bytes) {
+    if (hasSpace(bytes)) {
+      return;
+    }
+    onNoSpace.run();
+    if (!hasSpace(bytes)) {
       throw new NoSpaceException(
           // Only constant numbers: a status shows this message, and should not change at each try.
           "not enough disk space for a snapshot: %d bytes are reserved for the log"

@@ -224,6 +224,19 @@ class SnapshotStoreTest {
   }
 
   @Test
+  void cleansUpOnlyForASnapshotThatDoesNotFit() throws Exception {
+    SimulatedFiles files = new SimulatedFiles();
+    SnapshotStore store = open(files);
+    files.usableBytes(RESERVE_BYTES + 500);
+    store.onNoSpace(() -> files.usableBytes(RESERVE_BYTES + 600));
+
+    store.receive(1, "uid", 1, 1, 500);
+    assertThat(files.usableBytes(DIRECTORY)).isEqualTo(RESERVE_BYTES + 500);
+    store.receive(2, "uid", 1, 1, 600);
+    assertThat(files.list(DIRECTORY)).hasSize(2);
+  }
+
+  @Test
   void keepsOldOrNewSnapshotAfterAnyCut() throws Exception {
     SplittableRandom random = new SplittableRandom(6);
     byte[] state = state(3000, random);
