@@ -273,10 +273,14 @@ public final class UnaryCalls {
     /** Responds on this thread if that is short, else on the executor. */
     void acceptBySize(S value, Throwable failure) {
       BooleanSupplier unlessAbandoned = isShort;
-      if (unlessAbandoned == null || failure != null || unlessAbandoned.getAsBoolean()) {
-        accept(value, failure);
-      } else {
-        executor.execute(() -> accept(value, null));
+      try {
+        if (unlessAbandoned != null && failure == null && !unlessAbandoned.getAsBoolean()) {
+          executor.execute(() -> accept(value, null));
+        } else {
+          accept(value, failure);
+        }
+      } catch (RuntimeException e) {
+        accept(null, e);
       }
     }
 

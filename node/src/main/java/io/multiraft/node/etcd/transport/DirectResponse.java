@@ -54,6 +54,8 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
   private static final byte[] ENCODED_TRAILERS =
       ("\0" + (char) STATUS.length() + STATUS + (char) 1 + "0").getBytes(US_ASCII);
 
+  private static final int TRAILER_FRAME_BYTES = FRAME_HEADER_LENGTH + ENCODED_TRAILERS.length;
+
   /** A longer response has several buffers, since Netty pools no larger ones. */
   static final int MAX_BUFFER_BYTES = 1 << 20;
 
@@ -77,7 +79,7 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
     this.stream = stream;
     int length = message.getSerializedSize();
     dataBytes = MESSAGE_HEADER_BYTES + length;
-    int bytes = 2 * FRAME_HEADER_LENGTH + dataBytes + ENCODED_TRAILERS.length;
+    int bytes = FRAME_HEADER_LENGTH + dataBytes + TRAILER_FRAME_BYTES;
     frames = allocate(connection.context().alloc(), bytes);
     writeFrameHeader(dataBytes, Http2FrameTypes.DATA, 0);
     frames.writeByte(0).writeInt(length);
@@ -112,7 +114,7 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
   }
 
   private void writeMessage(MessageLite message, int length) throws IOException {
-    if (frames.nioBufferCount() > 1) {
+    if (frames instanceof CompositeByteBuf) {
       message.writeTo(new ByteBufOutputStream(frames));
       return;
     }
@@ -140,17 +142,29 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
       stream.headersSent(false);
     }
     int count = Math.min(allowedBytes, size());
-    int offset = FRAME_HEADER_LENGTH + writtenBytes;
+    int offset = frames.writerIndex() - TRAILER_FRAME_BYTES - size();
     writtenBytes += count;
     if (count == dataBytes && count <= Http2CodecUtil.MAX_FRAME_SIZE_LOWER_BOUND) {
       lastWrite = ctx.write(frames.retain(), connection.newPromise());
       return;
     }
-    ByteBuf part = frames.retainedSlice(offset, count);
-    writer.writeData(ctx, stream.id(), part, 0, false, connection.newPromise());
+    if (frames instanceof CompositeByteBuf parts) {
+      // each by itself, so that it is freed once it is sent, and does not hold on to the others
+      parts.decompose(offset, count).forEach(part -> writeData(ctx, part));
+      parts.readerIndex(offset + count).discardReadComponents();
+    } else {
+      writeData(ctx, frames.slice(offset, count));
+    }
     if (size() == 0) {
       lastWrite = writer.writeHeaders(ctx, stream.id(), TRAILERS, 0, true, connection.newPromise());
     }
+  }
+
+  private void writeData(ChannelHandlerContext ctx, ByteBuf data) {
+    http2
+        .encoder()
+        .frameWriter()
+        .writeData(ctx, stream.id(), data.retain(), 0, false, connection.newPromise());
   }
 
   @Override

@@ -509,6 +509,20 @@ class DirectCallsTest {
   }
 
   @Test
+  void largeResponseIsFreedAsItIsSent() throws Exception {
+    int window = 7 << 20;
+    client.setting(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, window);
+    client.frame(WINDOW_UPDATE, 0, window);
+    start(1, put(), true).answer(response(8 << 20));
+    for (int received = 0; received < window; ) {
+      received += next(DATA).payload().length;
+    }
+    client.ping();
+
+    assertThat(usedMemory()).isLessThan(2 << 20);
+  }
+
+  @Test
   void callWithHalfItsResponseCanBeCancelled() throws Exception {
     client.setting(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE, 100);
     Served served = start(1, put(), true);
