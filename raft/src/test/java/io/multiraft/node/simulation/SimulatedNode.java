@@ -509,7 +509,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
             identity,
             SEGMENT_BYTES,
             1 << 20,
-            CACHE_BYTES,
+            8 * CACHE_BYTES, // an eighth of it is for followers
             4 * CACHE_BYTES,
             environment.maxLogBytes(),
             RESERVE_BYTES);
