@@ -238,9 +238,9 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /**
-   * Chooses the thread on which each call starts that is not direct. Puts and gets start on the
-   * connection's event loop, since they only validate and ask the group, which costs less than
-   * switching to a worker. All other calls start on the workers.
+   * Chooses the thread that starts a call of grpc-java. Puts and gets start on the connection's
+   * event loop, since they only validate and ask the group, which costs less than switching to a
+   * worker. All other calls start on the workers.
    *
    * @param connection returns the attributes of a call's connection
    */

@@ -147,7 +147,6 @@ final class TrainingLoad implements AutoCloseable {
     } else if (turn / clients.size() % 2 == 0) {
       kv.put(put, answer());
     } else if (turn % 13 == 0) {
-
       kv.range(
           get.toBuilder().setRangeEnd(KeyRange.ofPrefix(key).to().orElseThrow()).build(), answer());
     } else {

@@ -11,9 +11,7 @@ final class EntryCache {
   /** Approximate size of an entry's objects, so that empty entries count too. */
   private static final int ENTRY_OVERHEAD_BYTES = 64;
 
-  /**
-   * Little is kept only for followers: one that is down would fill the caches of all its groups.
-   */
+  /** Applied entries get an eighth of the cache: a follower that is down would else fill it. */
   private static final int PART_FOR_FOLLOWERS = 8;
 
   private static final int INITIAL_SLOTS = 8;

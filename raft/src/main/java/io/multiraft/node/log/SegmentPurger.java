@@ -1,6 +1,7 @@
 package io.multiraft.node.log;
 
 import io.multiraft.node.log.PinnedSegment.Remedy;
+import io.multiraft.node.log.file.Deletion;
 import io.multiraft.node.log.record.HousekeepingRecord.Purged;
 import io.multiraft.node.log.segment.Segment;
 import io.multiraft.node.log.segment.Segments;
@@ -220,10 +221,6 @@ final class SegmentPurger {
   private boolean hasRoomForSpare() {
     int spares = segments.spares().count();
     return spares < MAX_SPARES && olderBytes() + spares * segmentBytes < maxLogBytes;
-  }
-
-  private interface Deletion {
-    void run() throws IOException;
   }
 
   private void start(Executor background, Deletion deletion) {

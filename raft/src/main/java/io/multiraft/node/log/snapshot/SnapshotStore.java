@@ -1,5 +1,6 @@
 package io.multiraft.node.log.snapshot;
 
+import io.multiraft.node.log.file.Deletion;
 import io.multiraft.node.log.file.DurableFiles;
 import io.multiraft.node.log.file.FileLayer;
 import io.multiraft.node.log.file.NoSpaceException;
@@ -42,12 +43,7 @@ public final class SnapshotStore {
 
   private final Map<SnapshotName, PendingFile> pending = new HashMap<>();
 
-  private volatile Cleanup onNoSpace = () -> {};
-
-  /** Deletes files that the node can do without. */
-  public interface Cleanup {
-    void run() throws IOException;
-  }
+  private volatile Deletion onNoSpace = () -> {};
 
   private SnapshotStore(FileLayer files, Path dataDirectory, long reserveBytes) {
     this.files = files;
@@ -72,8 +68,8 @@ public final class SnapshotStore {
   }
 
   /** Sets what is tried before a snapshot is refused for lack of space. */
-  public void onNoSpace(Cleanup cleanup) {
-    onNoSpace = cleanup;
+  public void onNoSpace(Deletion deletion) {
+    onNoSpace = deletion;
   }
 
   private void load() throws IOException {
