@@ -16,8 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lists storages and takes backups outside the reconcilers' threads: at most {@value #AT_ONCE} at a
- * time, one for each RaftBackup. Keeps each result until a reconcile reads it. Thread-safe.
+ * time, one for each name of a RaftBackup. Keeps each result until a reconcile reads it.
+ * Thread-safe.
  */
 final class BackupJobs implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackupJobs.class);
@@ -127,7 +128,11 @@ final class BackupJobs implements AutoCloseable {
 
   private final Consumer<RaftBackup> onEnd;
   private final Map<String, Seen> byUid = new ConcurrentHashMap<>();
-  private final ExecutorService threads;
+
+  /** Names with a job. A RaftBackup that is created again has the storage of the deleted one. */
+  private final Set<String> busyNames = ConcurrentHashMap.newKeySet();
+
+  private final ScheduledExecutorService threads;
 
   /**
    * @param onEnd called when a job has ended, on its thread
@@ -136,7 +141,7 @@ final class BackupJobs implements AutoCloseable {
     this.onEnd = onEnd;
     AtomicInteger number = new AtomicInteger();
     this.threads =
-        Executors.newFixedThreadPool(
+        Executors.newScheduledThreadPool(
             AT_ONCE,
             task -> {
               Thread thread = new Thread(task, "backup-" + number.incrementAndGet());
@@ -151,7 +156,8 @@ final class BackupJobs implements AutoCloseable {
     Seen last = byUid.get(backup.getMetadata().getUid());
     return last != null && (last.running() || Objects.equals(last.generation(), generation))
         ? last
-        : new Seen(generation, false, Optional.empty(), Optional.empty());
+        : new Seen(
+            generation, busyNames.contains(name(backup)), Optional.empty(), Optional.empty());
   }
 
   /**
@@ -171,16 +177,26 @@ final class BackupJobs implements AutoCloseable {
 
   /** Starts a job, the only one of the RaftBackup until it has ended. */
   void begin(RaftBackup backup, Job job) {
+    beginAfter(Duration.ZERO, backup, job);
+  }
+
+  /** Like {@link #begin}. The job counts as running at once, and holds no thread while it waits. */
+  void beginAfter(Duration delay, RaftBackup backup, Job job) {
     Seen before = seen(backup);
     Long generation = backup.getMetadata().getGeneration();
     byUid.put(
         backup.getMetadata().getUid(),
         new Seen(generation, true, before.listing(), before.failure()));
-    threads.execute(
+    busyNames.add(name(backup));
+    threads.schedule(
         () -> {
-          byUid.put(backup.getMetadata().getUid(), run(backup, job, before));
+          Seen after = run(backup, job, before);
+          busyNames.remove(name(backup));
+          byUid.put(backup.getMetadata().getUid(), after);
           onEnd.accept(backup);
-        });
+        },
+        delay.toNanos(),
+        TimeUnit.NANOSECONDS);
   }
 
   private static Seen run(RaftBackup backup, Job job, Seen before) {

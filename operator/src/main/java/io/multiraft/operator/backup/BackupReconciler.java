@@ -116,7 +116,7 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
     }
     boolean isDue = next.filter(time -> !time.isAfter(now)).isPresent();
     if (mayBegin && isDue && !backup.getSpec().paused()) {
-      jobs.begin(backup, () -> taking.backUp(backup));
+      jobs.beginAfter(Schedule.delay(next.get(), now), backup, () -> taking.backUp(backup));
       seen = jobs.seen(backup);
     }
     BackupJobs.Seen latest = seen;

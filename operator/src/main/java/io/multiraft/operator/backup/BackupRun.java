@@ -94,12 +94,12 @@ public final class BackupRun {
   }
 
   private void copy(RaftGroup group, BackupStorage storage) throws IOException {
-    Instant begun = Instant.now();
+    Instant time = Schedule.timeOfBackup(Instant.now());
     AdminApi.OpenBackup open = ask(group);
     CompletableFuture<Void> sent = new CompletableFuture<>();
     sent.orTimeout(LONGEST.toMinutes(), TimeUnit.MINUTES).exceptionally(late -> end(open));
     try {
-      store(storage, begun, open);
+      store(storage, time, open);
     } finally {
       sent.complete(null);
     }
@@ -143,11 +143,11 @@ public final class BackupRun {
   }
 
   /** Stores what comes from a node, and sees that it can be read again. */
-  public static void store(BackupStorage storage, Instant begun, AdminApi.OpenBackup open)
+  public static void store(BackupStorage storage, Instant time, AdminApi.OpenBackup open)
       throws IOException {
     String name;
     try (VerifiedBackup content = new VerifiedBackup(open.content())) {
-      name = new BackupName(begun, content.revision()).toString();
+      name = new BackupName(time, content.revision()).toString();
       storage.put(name, content, open.bytes());
     }
     try (InputStream stored = new VerifiedBackup(storage.open(name))) {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -56,6 +57,21 @@ final class Schedule {
       return taken.isPresent() ? Optional.empty() : Optional.of(created);
     }
     return Optional.of(next(schedule.strip(), taken.orElse(created)));
+  }
+
+  /**
+   * The time of a backup that begins now: the last second that is over. Resources are dated in
+   * whole seconds, too, so a backup that counts for one has all writes from before its creation.
+   */
+  static Instant timeOfBackup(Instant now) {
+    return now.truncatedTo(ChronoUnit.SECONDS).minusSeconds(1);
+  }
+
+  /** How long a backup that is due must wait, so that its time is not before the due one. */
+  static Duration delay(Instant due, Instant now) {
+    return timeOfBackup(now).isBefore(due)
+        ? Duration.between(now, due.plusSeconds(1))
+        : Duration.ZERO;
   }
 
   private static Instant next(String schedule, Instant last) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -134,8 +135,7 @@ class BackupJobsTest {
   /** A group waits for a backup that somebody copies there. */
   @Test
   void aStorageIsListedAgainOnceItsListIsTooOld() throws Exception {
-    RaftBackup backup = new RaftBackup();
-    backup.setMetadata(new ObjectMetaBuilder().withUid("a").build());
+    RaftBackup backup = resource("once", "a");
     CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
     Instant listed = Instant.parse("2026-12-17T03:00:00Z");
     try (BackupJobs jobs = new BackupJobs(ended::complete)) {
@@ -149,9 +149,34 @@ class BackupJobsTest {
     }
   }
 
-  private static BackupJobs.Seen seenAfter(BackupJobs.Job job) throws Exception {
+  /** On a volume, both would write to one temporary file. */
+  @Test
+  void aRecreatedResourceWaitsForTheJobOfTheDeletedOne() throws Exception {
+    RaftBackup recreated = resource("once", "b");
+    CompletableFuture<StorageListing> result = new CompletableFuture<>();
+    CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
+    try (BackupJobs jobs = new BackupJobs(ended::complete)) {
+      jobs.begin(resource("once", "a"), result::join);
+      jobs.retain(Set.of("b"));
+
+      assertThat(jobs.seen(recreated).running()).isTrue();
+      assertThat(jobs.seen(resource("other", "c")).running()).isFalse();
+
+      result.complete(new StorageListing(Instant.now(), List.of(), List.of()));
+      ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      assertThat(jobs.seen(recreated).running()).isFalse();
+      assertThat(jobs.seen(recreated).mustBeListed()).isTrue();
+    }
+  }
+
+  private static RaftBackup resource(String name, String uid) {
     RaftBackup backup = new RaftBackup();
-    backup.setMetadata(new ObjectMetaBuilder().withUid("a").build());
+    backup.setMetadata(new ObjectMetaBuilder().withName(name).withUid(uid).build());
+    return backup;
+  }
+
+  private static BackupJobs.Seen seenAfter(BackupJobs.Job job) throws Exception {
+    RaftBackup backup = resource("once", "a");
     CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
     try (BackupJobs jobs = new BackupJobs(ended::complete)) {
       jobs.begin(backup, job);

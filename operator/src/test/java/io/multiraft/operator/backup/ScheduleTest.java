@@ -38,6 +38,26 @@ class ScheduleTest {
     assertThat(next(null, "2026-12-18T00:00:00Z", "2026-12-01T00:00:00Z")).isEmpty();
   }
 
+  /** It may have begun before the resource was created, and before a write. */
+  @Test
+  void aBackupBegunInTheSecondOfCreationDoesNotCount() {
+    Instant begun = Instant.parse(CREATED).plusMillis(999);
+
+    assertThat(next(null, Schedule.timeOfBackup(begun).toString())).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1000", "999, 1", "1000, 0", "60000, 0"})
+  void aDueBackupWaitsUntilItCounts(long lateMillis, long delayMillis) {
+    Instant due = next(null).orElseThrow();
+    Instant now = due.plusMillis(lateMillis);
+
+    Duration delay = Schedule.delay(due, now);
+
+    assertThat(delay).hasMillis(delayMillis);
+    assertThat(next(null, Schedule.timeOfBackup(now.plus(delay)).toString())).isEmpty();
+  }
+
   @Test
   void nextBackupIsDueAtTheFirstScheduledTimeAfterTheNewest() {
     Instant first = Instant.parse("2026-12-18T03:00:00Z");

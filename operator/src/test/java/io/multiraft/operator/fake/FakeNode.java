@@ -349,7 +349,8 @@ public final class FakeNode {
   }
 
   /** Every group has the same state: what a real node once sent. */
-  private static void backup(HttpExchange exchange) throws IOException {
+  private void backup(HttpExchange exchange) throws IOException {
+    fleet.count("BACKUP");
     byte[] backup = FakeFleet.backup();
     exchange.sendResponseHeaders(200, backup.length);
     exchange.getResponseBody().write(backup);

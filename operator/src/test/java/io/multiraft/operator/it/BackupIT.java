@@ -210,6 +210,24 @@ class BackupIT {
     }
   }
 
+  /** Resources and backups are dated in whole seconds, and a script is faster than that. */
+  @Test
+  void takesABackupAgainWhenItsResourceIsRecreatedAtOnce() throws Exception {
+    try (World world = new World().backupVolume(volume)) {
+      world.startOperator();
+      world.startCluster(3);
+      world.createGroup("team-a");
+      soon().until(() -> world.isReady("team-a"));
+
+      for (int taken = 1; taken <= 5; taken++) {
+        backUp(world, "once", "team-a", null);
+        awaitConditions(world, "once", "Ready True BackupStored");
+        assertThat(world.fleet().requests("BACKUP")).isEqualTo(taken);
+        deleteBackup(world, "once");
+      }
+    }
+  }
+
   @Test
   void findsBackupsInObjectStorageAfterARestart() throws Exception {
     try (World world = new World();

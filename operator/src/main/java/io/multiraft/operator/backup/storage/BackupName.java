@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a backup is called in its storage: when it was begun and the store's revision, so that a
- * list of names tells all that there is to know. Names sort by age.
+ * What a backup is called in its storage: the second after which it began and the store's revision,
+ * so that a list of names tells all that there is to know. Names sort by age.
  */
 public record BackupName(Instant time, long revision) {
   private static final DateTimeFormatter TIME =
