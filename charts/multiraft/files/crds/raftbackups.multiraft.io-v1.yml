@@ -209,7 +209,7 @@ spec:
                       description: "Size in bytes."
                       type: "integer"
                     time:
-                      description: "When the backup was started (RFC 3339)."
+                      description: "The backup began after this (RFC 3339)."
                       type: "string"
                   required:
                   - "name"
@@ -287,7 +287,7 @@ spec:
                     description: "Size in bytes."
                     type: "integer"
                   time:
-                    description: "When the backup was started (RFC 3339)."
+                    description: "The backup began after this (RFC 3339)."
                     type: "string"
                 required:
                 - "name"
@@ -511,7 +511,7 @@ spec:
                       description: "Size in bytes."
                       type: "integer"
                     time:
-                      description: "When the backup was started (RFC 3339)."
+                      description: "The backup began after this (RFC 3339)."
                       type: "string"
                   required:
                   - "name"
@@ -589,7 +589,7 @@ spec:
                     description: "Size in bytes."
                     type: "integer"
                   time:
-                    description: "When the backup was started (RFC 3339)."
+                    description: "The backup began after this (RFC 3339)."
                     type: "string"
                 required:
                 - "name"

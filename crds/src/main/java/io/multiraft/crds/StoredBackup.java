@@ -12,6 +12,6 @@ public record StoredBackup(
     @JsonPropertyDescription("Name of the backup, for spec.restoreFrom.name of a RaftGroup.")
         @Required
         String name,
-    @JsonPropertyDescription("When the backup was started (RFC 3339).") @Required String time,
+    @JsonPropertyDescription("The backup began after this (RFC 3339).") @Required String time,
     @JsonPropertyDescription("Revision of the key-value store.") @Required Long revision,
     @JsonPropertyDescription("Size in bytes.") @Required Long sizeBytes) {}

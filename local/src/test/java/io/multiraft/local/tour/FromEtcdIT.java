@@ -10,7 +10,9 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.multiraft.crds.Condition;
 import io.multiraft.crds.RaftBackup;
+import io.multiraft.crds.RaftBackupStatus;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.crds.RaftGroupStatus;
@@ -108,19 +110,22 @@ class FromEtcdIT {
     resources.delete(RaftBackup.class, "orders");
     resources.create(
         RaftBackup.class, "orders", "\"groupRef\":{\"name\":\"orders\"}"); // takes another one
-    soon("a backup of the write")
-        .until(
-            () -> {
-              RaftBackup backup = resources.find(RaftBackup.class, "orders");
-              return backup.getStatus() != null
-                  && backup.getStatus().last() != null
-                  && backup.getStatus().last().revision() >= revision;
-            });
+    RaftBackupStatus taken =
+        soon("the backup is taken")
+            .until(
+                () -> resources.find(RaftBackup.class, "orders").getStatus(),
+                status ->
+                    status != null
+                        && status.conditions().stream()
+                            .anyMatch(
+                                one ->
+                                    one.type().equals("Ready")
+                                        && one.status() == Condition.Status.True));
+    assertThat(taken.last().revision()).isEqualTo(revision);
 
     resources.delete(RaftGroup.class, "orders");
     resources.create(RaftGroup.class, "orders", manifest);
-    assertThat(awaitReady("orders").restoredFrom())
-        .isEqualTo(resources.find(RaftBackup.class, "orders").getStatus().last().name());
+    assertThat(awaitReady("orders").restoredFrom()).isEqualTo(taken.last().name());
     try (EtcdClient etcd = connect("orders")) {
       assertThat(answered(() -> etcd.get("order"))).contains("4711");
     }

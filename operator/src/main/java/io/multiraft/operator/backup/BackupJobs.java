@@ -184,15 +184,14 @@ final class BackupJobs implements AutoCloseable {
   void beginAfter(Duration delay, RaftBackup backup, Job job) {
     Seen before = seen(backup);
     Long generation = backup.getMetadata().getGeneration();
-    byUid.put(
-        backup.getMetadata().getUid(),
-        new Seen(generation, true, before.listing(), before.failure()));
+    String uid = backup.getMetadata().getUid();
+    byUid.put(uid, new Seen(generation, true, before.listing(), before.failure()));
     busyNames.add(name(backup));
     threads.schedule(
         () -> {
-          Seen after = run(backup, job, before);
+          Seen after = byUid.containsKey(uid) ? run(backup, job, before) : before;
           busyNames.remove(name(backup));
-          byUid.put(backup.getMetadata().getUid(), after);
+          byUid.replace(uid, after);
           onEnd.accept(backup);
         },
         delay.toNanos(),
@@ -235,9 +234,9 @@ final class BackupJobs implements AutoCloseable {
     return backup.getMetadata().getNamespace() + "/" + backup.getMetadata().getName();
   }
 
-  /** Forgets all but these. */
-  void retain(Set<String> uids) {
-    byUid.keySet().retainAll(uids);
+  /** Forgets a deleted RaftBackup, and skips its job unless that has started. */
+  void forget(RaftBackup backup) {
+    byUid.remove(backup.getMetadata().getUid());
   }
 
   /** Cancels running jobs and waits a moment for them to delete what they have partly stored. */

@@ -13,6 +13,7 @@ import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInbound
 import io.multiraft.crds.RaftBackup;
 import io.multiraft.crds.RaftBackupStatus;
 import io.multiraft.crds.StoredBackup;
+import io.multiraft.operator.kubernetes.ResourceLifecycle;
 import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Conditions;
 import io.multiraft.operator.status.EventRecorder;
@@ -22,7 +23,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Lists the storage of a RaftBackup once, takes a backup when one is due, and writes the status.
@@ -51,6 +51,7 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
   private final EventRecorder events;
   private final SimpleInboundEventSource<RaftBackup> ends = new SimpleInboundEventSource<>("jobs");
   private IndexerResourceCache<RaftBackup> all;
+  private ResourceLifecycle<RaftBackup> lifecycle;
   private volatile boolean isCacheFilled;
 
   BackupReconciler(KubernetesClient client, BackupRun taking, EventRecorder events) {
@@ -63,7 +64,13 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
   public List<EventSource<?, RaftBackup>> prepareEventSources(
       EventSourceContext<RaftBackup> context) {
     all = context.getPrimaryCache();
-    return List.of(ends);
+    lifecycle = new ResourceLifecycle<>(all::get, this::forget);
+    return List.of(lifecycle, ends);
+  }
+
+  private void forget(RaftBackup backup) {
+    jobs.forget(backup);
+    writer.forget(backup);
   }
 
   /** As it was a moment ago; empty, too, until the first RaftBackup was looked at. */
@@ -87,10 +94,14 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
   }
 
   @Override
-  public UpdateControl<RaftBackup> reconcile(RaftBackup cached, Context<RaftBackup> context) {
+  public UpdateControl<RaftBackup> reconcile(RaftBackup cached, Context<RaftBackup> context)
+      throws InterruptedException {
     isCacheFilled = true;
+    return lifecycle.reconcile(cached, this::advance);
+  }
+
+  private UpdateControl<RaftBackup> advance(RaftBackup cached) {
     RaftBackup backup = writer.freshest(cached);
-    jobs.retain(all.list().map(one -> one.getMetadata().getUid()).collect(Collectors.toSet()));
     BackupJobs.Seen seen = jobs.seen(backup);
     Instant now = Instant.now();
     boolean mayBegin =

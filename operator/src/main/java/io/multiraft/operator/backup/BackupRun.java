@@ -73,6 +73,7 @@ public final class BackupRun {
 
   /** Takes a backup now; returns the backups in the storage afterwards. */
   StorageListing backUp(RaftBackup backup) throws IOException {
+    Instant time = Schedule.timeOfBackup(Instant.now());
     try (BackupStorage storage = storages.open(backup)) {
       RaftGroup group =
           group(backup)
@@ -89,12 +90,11 @@ public final class BackupRun {
           group.getMetadata().getUid(),
           Origin.continuesBackupsOf(group, backup.getMetadata().getName()),
           backup.getSpec().keep(),
-          () -> copy(group, storage));
+          () -> copy(group, storage, time));
     }
   }
 
-  private void copy(RaftGroup group, BackupStorage storage) throws IOException {
-    Instant time = Schedule.timeOfBackup(Instant.now());
+  private void copy(RaftGroup group, BackupStorage storage, Instant time) throws IOException {
     AdminApi.OpenBackup open = ask(group);
     CompletableFuture<Void> sent = new CompletableFuture<>();
     sent.orTimeout(LONGEST.toMinutes(), TimeUnit.MINUTES).exceptionally(late -> end(open));

@@ -21,6 +21,7 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEven
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.UnrecognizedValues;
 import io.multiraft.operator.kubernetes.Names;
+import io.multiraft.operator.kubernetes.ResourceLifecycle;
 import io.multiraft.operator.observe.ClusterKey;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ import java.util.stream.Collectors;
  * Makes a RaftCluster's objects, follows its nodes, and writes how it is. Each of the steps may be
  * repeated at any time.
  */
-@ControllerConfiguration(name = "raftcluster", triggerReconcilerOnAllEvents = true)
+@ControllerConfiguration(name = "raftcluster")
 public final class ClusterReconciler implements Reconciler<RaftCluster> {
   /** Reads and extends what is known. */
   private interface Step {
@@ -45,6 +46,7 @@ public final class ClusterReconciler implements Reconciler<RaftCluster> {
   private final List<Step> steps;
   private final SimpleInboundEventSource<RaftCluster> nodeEvents =
       new SimpleInboundEventSource<>("nodes");
+  private ResourceLifecycle<RaftCluster> lifecycle;
 
   /**
    * @param onDeleted called with each cluster that is gone, to forget what is remembered of it
@@ -81,23 +83,30 @@ public final class ClusterReconciler implements Reconciler<RaftCluster> {
   }
 
   @Override
-  public UpdateControl<RaftCluster> reconcile(RaftCluster cached, Context<RaftCluster> framework) {
-    ClusterKey key =
-        new ClusterKey(cached.getMetadata().getNamespace(), cached.getMetadata().getName());
-    if (framework.isPrimaryResourceDeleted() || cached.isMarkedForDeletion()) {
-      status.forget(cached);
-      onDeleted.forEach(one -> one.accept(key));
-      return UpdateControl.noUpdate();
-    }
+  public UpdateControl<RaftCluster> reconcile(RaftCluster cached, Context<RaftCluster> framework)
+      throws InterruptedException {
+    return lifecycle.reconcile(cached, current -> runSteps(current, framework));
+  }
+
+  private UpdateControl<RaftCluster> runSteps(RaftCluster cached, Context<RaftCluster> framework) {
     RaftCluster cluster = status.freshest(cached);
     List<String> unrecognized = UnrecognizedValues.in(cluster.getSpec());
     if (!unrecognized.isEmpty()) {
       return UpdateControl.<RaftCluster>noUpdate()
           .rescheduleAfter(status.writeUnrecognized(cluster, unrecognized));
     }
-    ClusterContext context = new ClusterContext(key, cluster, framework);
+    ClusterContext context = new ClusterContext(key(cluster), cluster, framework);
     steps.forEach(step -> step.run(context));
     return UpdateControl.<RaftCluster>noUpdate().rescheduleAfter(context.again);
+  }
+
+  private void forget(RaftCluster cluster) {
+    status.forget(cluster);
+    onDeleted.forEach(one -> one.accept(key(cluster)));
+  }
+
+  private static ClusterKey key(RaftCluster cluster) {
+    return new ClusterKey(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
   }
 
   /** Something about the nodes of a cluster changed. */
@@ -108,7 +117,9 @@ public final class ClusterReconciler implements Reconciler<RaftCluster> {
   @Override
   public List<EventSource<?, RaftCluster>> prepareEventSources(
       EventSourceContext<RaftCluster> context) {
+    lifecycle = new ResourceLifecycle<>(context.getPrimaryCache()::get, this::forget);
     return List.of(
+        lifecycle,
         nodeEvents,
         owned(StatefulSet.class, context),
         owned(Service.class, context),

@@ -19,9 +19,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -157,7 +158,6 @@ class BackupJobsTest {
     CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
     try (BackupJobs jobs = new BackupJobs(ended::complete)) {
       jobs.begin(resource("once", "a"), result::join);
-      jobs.retain(Set.of("b"));
 
       assertThat(jobs.seen(recreated).running()).isTrue();
       assertThat(jobs.seen(resource("other", "c")).running()).isFalse();
@@ -166,6 +166,32 @@ class BackupJobsTest {
       ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
       assertThat(jobs.seen(recreated).running()).isFalse();
       assertThat(jobs.seen(recreated).mustBeListed()).isTrue();
+    }
+  }
+
+  /** Its backup would count for a new RaftBackup of that name, whatever group that names. */
+  @Test
+  void theWaitingJobOfADeletedResourceIsSkipped() throws Exception {
+    RaftBackup deleted = resource("once", "a");
+    CompletableFuture<StorageListing> result = new CompletableFuture<>();
+    CountDownLatch ended = new CountDownLatch(3);
+    AtomicBoolean ran = new AtomicBoolean();
+    try (BackupJobs jobs = new BackupJobs(backup -> ended.countDown())) {
+      jobs.begin(resource("slow", "b"), result::join);
+      jobs.begin(resource("slower", "c"), result::join);
+      jobs.begin(
+          deleted,
+          () -> {
+            ran.set(true);
+            return result.join();
+          });
+
+      jobs.forget(deleted);
+      result.complete(new StorageListing(Instant.now(), List.of(), List.of()));
+
+      assertThat(ended.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+      assertThat(ran).isFalse();
+      assertThat(jobs.seen(resource("once", "d")).running()).isFalse();
     }
   }
 

@@ -402,4 +402,28 @@ class ClusterIT {
       soon().until(() -> "3/3".equals(world.cluster().getStatus().ready()));
     }
   }
+
+  /** As by {@code kubectl replace --force}. */
+  @Test
+  void reconcilesAClusterThatIsRecreatedDuringAReconcile() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world
+          .faults()
+          .beforeNextCall(
+              () -> {
+                world.deleteCluster();
+                world.createCluster(5);
+              });
+
+      world.createCluster(3);
+
+      soon()
+          .until(
+              () ->
+                  world.collectGarbage()
+                      && world.statefulSet() != null
+                      && world.statefulSet().getSpec().getReplicas() == 5);
+    }
+  }
 }

@@ -19,10 +19,12 @@ import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,6 +47,7 @@ final class Faults implements Interceptor {
   private final List<String> calls = new ArrayList<>();
   private final List<String> forbidden = new ArrayList<>();
   private volatile boolean dead;
+  private final AtomicReference<Runnable> beforeNextCall = new AtomicReference<>();
 
   /**
    * @param killAt number of the call to die at, from 1; 0 never
@@ -89,6 +92,11 @@ final class Faults implements Interceptor {
   /** What the operator meets that takes over. */
   Faults next() {
     return next.get();
+  }
+
+  /** Runs once on the operator's thread, before its next changing call to the API server. */
+  void beforeNextCall(Runnable action) {
+    beforeNextCall.set(action);
   }
 
   boolean isDead() {
@@ -138,6 +146,7 @@ final class Faults implements Interceptor {
   @Override
   public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
     if (CHANGING.contains(request.method())) {
+      Optional.ofNullable(beforeNextCall.getAndSet(null)).ifPresent(Runnable::run);
       int number = leaving(request.method() + " " + request.uri().getPath());
       builder.setHeader(NUMBER, Integer.toString(number));
     }
