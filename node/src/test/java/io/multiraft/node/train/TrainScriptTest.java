@@ -1,0 +1,86 @@
+package io.multiraft.node.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code bin/multiraft-node} of a release does with the AOT cache. */
+@Timeout(60)
+class TrainScriptTest {
+
+  /** Like Java, it writes a cache however the program ends. */
+  private static final String JAVA =
+      """
+      #!/bin/sh
+      for option; do
+        case $option in
+          -XX:AOTCacheOutput=*) echo new > "${option#*=}" ;;
+          --wrong) exit 2 ;;
+          --seconds=600) echo $$; exec sleep 600 ;;
+        esac
+      done
+      """;
+
+  @TempDir private Path release;
+
+  @BeforeEach
+  void unpack() throws IOException {
+    for (String name : List.of("bin", "conf", "lib")) {
+      Files.createDirectory(release.resolve(name));
+    }
+    Files.copy(Path.of("../bin/multiraft-node"), release.resolve("bin/multiraft-node"));
+    assertThat(Files.writeString(release.resolve("bin/java"), JAVA).toFile().setExecutable(true))
+        .isTrue();
+    Files.writeString(release.resolve("lib/java.aot"), "old");
+  }
+
+  private Process train(String option) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder("sh", release + "/bin/multiraft-node", "train", option);
+    builder.environment().put("JAVA_HOME", release.toString());
+    return builder.start();
+  }
+
+  private void assertOnlyCacheIs(String content) {
+    assertThat(release.resolve("lib").toFile().list()).containsExactly("java.aot");
+    assertThat(release.resolve("lib/java.aot")).hasContent(content);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--seconds=1, 0, new",
+    "--wrong, 2, old",
+    "--help, 0, old",
+    "-h, 0, old",
+    "--version, 0, old",
+    "-V, 0, old"
+  })
+  void onlyACompleteTrainingReplacesTheCache(String option, int exitCode, String cache)
+      throws Exception {
+    assertThat(train(option).waitFor()).isEqualTo(exitCode);
+
+    assertOnlyCacheIs(cache);
+  }
+
+  @Test
+  void aSignalStopsJavaAndKeepsTheCache() throws Exception {
+    Process script = train("--seconds=600");
+    ProcessHandle java =
+        ProcessHandle.of(Long.parseLong(script.inputReader().readLine())).orElseThrow();
+
+    script.toHandle().destroy();
+
+    assertThat(script.waitFor()).isNotZero();
+    assertThat(java.isAlive()).isFalse();
+    assertOnlyCacheIs("old");
+  }
+}
