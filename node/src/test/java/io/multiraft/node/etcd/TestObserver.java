@@ -55,6 +55,9 @@ class TestObserver<T> extends ServerCallStreamObserver<T> {
   }
 
   @Override
+  public void setOnCloseHandler(Runnable handler) {}
+
+  @Override
   public boolean isReady() {
     return ready;
   }

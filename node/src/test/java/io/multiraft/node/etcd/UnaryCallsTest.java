@@ -1,6 +1,7 @@
 package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.RangeRequest;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,7 @@ class UnaryCallsTest {
   private final CompletableFuture<Void> barrier = new CompletableFuture<>();
   private final CompletableFuture<WeakReference<RangeRequest>> received = new CompletableFuture<>();
   private final List<Runnable> forWorkers = new ArrayList<>();
-  private int shortLimit;
+  private BooleanSupplier shortRead = () -> false;
   private Server server;
   private ManagedChannel channel;
   private final StreamObserver<String> client =
@@ -80,7 +82,7 @@ class UnaryCallsTest {
                         calls.answerReadBySize(
                             observer,
                             barrier,
-                            () -> request.getLimit() <= shortLimit,
+                            () -> request.getLimit() == 1 && shortRead.getAsBoolean(),
                             () -> RangeResponse.newBuilder().setCount(request.getLimit()).build()));
             received.complete(new WeakReference<>(request));
           }
@@ -124,14 +126,27 @@ class UnaryCallsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void sizeAfterTheBarrierDecidesWhoReads(boolean isShort) throws Exception {
-    shortLimit = isShort ? 0 : 1;
+    shortRead = () -> !isShort;
     Future<RangeResponse> call = startRead();
-    shortLimit = isShort ? 1 : 0;
+    shortRead = () -> isShort;
     barrier.complete(null);
 
     assertThat(forWorkers).hasSize(isShort ? 0 : 1);
     forWorkers.forEach(Runnable::run);
     assertThat(call.get(60, TimeUnit.SECONDS).getCount()).isOne();
+  }
+
+  @Test
+  void reportsAnExceptionOfTheSizeCheck() throws Exception {
+    shortRead =
+        () -> {
+          throw new IllegalStateException("asked to throw");
+        };
+    Future<RangeResponse> call = startRead();
+
+    barrier.complete(null);
+
+    assertThatThrownBy(() -> call.get(60, TimeUnit.SECONDS)).hasMessageContaining("internal error");
   }
 
   @Test
