@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
@@ -23,7 +24,12 @@ public final class NodeObserver implements AutoCloseable {
   private final ObserverListener listener;
   private final Tokens tokens;
   private final ScheduledExecutorService timer;
-  private final Map<ClusterKey, Map<String, Tracked>> clusters = new HashMap<>();
+
+  /**
+   * Read without this object's lock: listeners read under the lock of a stream, which writers take
+   * second. The inner maps are replaced, never changed.
+   */
+  private final Map<ClusterKey, Map<String, Tracked>> clusters = new ConcurrentHashMap<>();
 
   private record Tracked(PodTarget target, PodStream stream) {}
 
@@ -81,28 +87,23 @@ public final class NodeObserver implements AutoCloseable {
 
   private synchronized boolean follow(ClusterKey cluster, List<PodTarget> pods) {
     boolean isNew = !clusters.containsKey(cluster);
-    Map<String, Tracked> tracked = clusters.computeIfAbsent(cluster, key -> new HashMap<>());
-    Map<String, PodTarget> wanted = new HashMap<>();
-    pods.forEach(pod -> wanted.put(pod.podName(), pod));
-    boolean lostSome =
-        tracked
-            .values()
-            .removeIf(
-                one -> {
-                  boolean obsolete = !one.target().equals(wanted.get(one.target().podName()));
-                  if (obsolete) {
-                    one.stream().stop();
-                  }
-                  return obsolete;
-                });
+    Map<String, Tracked> obsolete = new HashMap<>(clusters.getOrDefault(cluster, Map.of()));
+    Map<String, Tracked> tracked = new HashMap<>();
+    List<PodStream> opened = new ArrayList<>();
     for (PodTarget pod : pods) {
-      if (!tracked.containsKey(pod.podName())) {
-        PodStream stream = open(cluster, pod);
-        tracked.put(pod.podName(), new Tracked(pod, stream));
-        stream.start();
+      Tracked one = obsolete.get(pod.podName());
+      if (one != null && one.target().equals(pod)) {
+        obsolete.remove(pod.podName());
+      } else {
+        one = new Tracked(pod, open(cluster, pod));
+        opened.add(one.stream());
       }
+      tracked.put(pod.podName(), one);
     }
-    return isNew || lostSome;
+    clusters.put(cluster, tracked);
+    obsolete.values().forEach(one -> one.stream().stop());
+    opened.forEach(PodStream::start);
+    return isNew || !obsolete.isEmpty();
   }
 
   private PodStream open(ClusterKey cluster, PodTarget pod) {
@@ -110,7 +111,7 @@ public final class NodeObserver implements AutoCloseable {
   }
 
   /** Whether {@link #track} was called: before that, an empty list of views says nothing. */
-  public synchronized boolean follows(ClusterKey cluster) {
+  public boolean follows(ClusterKey cluster) {
     return clusters.containsKey(cluster);
   }
 
@@ -123,7 +124,7 @@ public final class NodeObserver implements AutoCloseable {
   }
 
   /** What is known of each followed pod, in the order of pod names. */
-  public synchronized List<NodeView> views(ClusterKey cluster) {
+  public List<NodeView> views(ClusterKey cluster) {
     Map<String, Tracked> tracked = clusters.getOrDefault(cluster, Map.of());
     List<NodeView> views = new ArrayList<>();
     tracked.values().forEach(one -> views.add(one.stream().view()));
@@ -132,7 +133,7 @@ public final class NodeObserver implements AutoCloseable {
   }
 
   /** The view of one pod's node, or null when that pod is not followed. */
-  public synchronized NodeView view(ClusterKey cluster, String podName) {
+  public NodeView view(ClusterKey cluster, String podName) {
     Tracked one = clusters.getOrDefault(cluster, Map.of()).get(podName);
     return one == null ? null : one.stream().view();
   }

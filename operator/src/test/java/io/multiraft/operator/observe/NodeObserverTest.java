@@ -12,9 +12,11 @@ import io.multiraft.operator.fake.FakeNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +40,7 @@ class NodeObserverTest {
   private final ExecutorService executor = Executors.newCachedThreadPool();
   private NodeObserver observer;
   private FakeNode node;
+  private volatile Runnable onGroupChanged = () -> {};
 
   @BeforeEach
   void start() throws Exception {
@@ -52,6 +55,7 @@ class NodeObserverTest {
           @Override
           public void groupChanged(ClusterKey cluster, String groupNamespace, String groupName) {
             changedGroups.add(groupNamespace + "/" + groupName);
+            onGroupChanged.run();
           }
 
           @Override
@@ -98,6 +102,36 @@ class NodeObserverTest {
     node.removeBehindTheBack(7);
     soon().until(() -> view.group(7).isEmpty());
     soon().until(() -> changedGroups.containsAll(Set.of("default/nine", "default/seven")));
+  }
+
+  /** The listener holds the lock of the stream, for which whoever stops that waits. */
+  @Test
+  void viewsCanBeReadWhileAStreamIsBeingStopped() throws Exception {
+    soon().until(follow()::isSynced);
+    CompletableFuture<Void> entered = new CompletableFuture<>();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    onGroupChanged =
+        () -> {
+          entered.complete(null);
+          released.join();
+        };
+    Thread stopper = new Thread(() -> observer.track(CLUSTER, List.of()));
+    try {
+      node.plant(7, "u7", "default", "seven", "Delete");
+      entered.get(30, TimeUnit.SECONDS);
+      stopper.start();
+      soon().until(() -> stopper.getState() == Thread.State.BLOCKED);
+
+      soon()
+          .until(
+              () ->
+                  observer.follows(CLUSTER)
+                      && observer.views(CLUSTER).isEmpty()
+                      && observer.view(CLUSTER, "demo-0") == null);
+    } finally {
+      released.complete(null);
+    }
+    stopper.join();
   }
 
   @Test
