@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -22,6 +23,8 @@ import java.util.function.Function;
  */
 public final class ResourceLifecycle<T extends HasMetadata> extends SimpleInboundEventSource<T>
     implements ResourceEventAware<T> {
+
+  private static final Duration AFTER_DELETION = Duration.ofSeconds(1);
 
   private final Function<ResourceID, Optional<T>> cache;
   private final Consumer<T> onDeleted;
@@ -44,7 +47,11 @@ public final class ResourceLifecycle<T extends HasMetadata> extends SimpleInboun
     ResourceID id = ResourceID.fromResource(named);
     Optional<T> resource = begin(id);
     try {
-      return resource.map(reconciler).orElseGet(UpdateControl::noUpdate);
+      // The SDK keeps one timer for each name, so this result may replace that of a successor.
+      return resource
+          .map(reconciler)
+          .filter(control -> exists(resource.get()))
+          .orElseGet(() -> UpdateControl.<T>noUpdate().rescheduleAfter(AFTER_DELETION));
     } finally {
       end(id);
     }
@@ -95,6 +102,13 @@ public final class ResourceLifecycle<T extends HasMetadata> extends SimpleInboun
       onDeleted.accept(last);
     }
     return current;
+  }
+
+  private boolean exists(T resource) {
+    return cache
+        .apply(ResourceID.fromResource(resource))
+        .filter(one -> hasSameUid(one, resource))
+        .isPresent();
   }
 
   private static boolean hasSameUid(HasMetadata a, HasMetadata b) {

@@ -103,6 +103,13 @@ class ResourceLifecycleTest {
     assertThat(calls).containsExactly("reconciled first", "deleted first", "reconciled second");
   }
 
+  @Test
+  void aDeletedResourceLeavesNoLongTimerToItsSuccessor() throws Exception {
+    assertThat(reconcile(first, () -> {}).getScheduleDelay()).isEmpty();
+
+    assertThat(reconcile(first, () -> cached = second).getScheduleDelay()).contains(1_000L);
+  }
+
   /** The cache is ahead of its events. */
   @Test
   void aLateEventDoesNotDeleteTheNewResource() throws Exception {

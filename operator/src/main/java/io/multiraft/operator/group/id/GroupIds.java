@@ -2,10 +2,10 @@ package io.multiraft.operator.group.id;
 
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.operator.observe.ClusterKey;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,7 +79,7 @@ public final class GroupIds {
 
   private final Store store;
   private final int blockSize;
-  private final Map<ClusterKey, Block> blocks = new HashMap<>();
+  private final Map<ClusterKey, Block> blocks = new ConcurrentHashMap<>();
 
   public GroupIds(Store store, int blockSize) {
     this.store = store;
@@ -157,8 +157,8 @@ public final class GroupIds {
         .isEmpty();
   }
 
-  /** Forgets the block of a cluster that is gone. */
-  public synchronized void forget(ClusterKey cluster) {
+  /** Forgets the block of a cluster that is gone, without waiting for a reservation. */
+  public void forget(ClusterKey cluster) {
     blocks.remove(cluster);
   }
 }

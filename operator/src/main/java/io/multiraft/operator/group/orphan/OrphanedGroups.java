@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -53,7 +54,7 @@ public final class OrphanedGroups implements OrphanSweep {
   private final GroupIndex index;
   private final Duration grace;
   private final LongSupplier nanoClock;
-  private final Map<Key, Long> firstSeenNanos = new HashMap<>();
+  private final Map<Key, Long> firstSeenNanos = new ConcurrentHashMap<>();
 
   /** Namespaces whose RaftGroups may not be read, and when that was said. */
   private final Map<String, Long> forbiddenNanos = new HashMap<>();
@@ -246,8 +247,8 @@ public final class OrphanedGroups implements OrphanSweep {
         .allMatch(view -> view != null && view.isSynced());
   }
 
-  /** Forgets a deleted cluster. */
-  public synchronized void forget(ClusterKey cluster) {
+  /** Forgets a deleted cluster, without waiting for the sweep of another. */
+  public void forget(ClusterKey cluster) {
     firstSeenNanos.keySet().removeIf(key -> key.cluster().equals(cluster));
   }
 }
