@@ -23,7 +23,8 @@ class TrainScriptTest {
       #!/bin/sh
       for option; do
         case $option in
-          -XX:AOTCacheOutput=*) echo new > "${option#*=}" ;;
+          -XX:AOTCacheOutput=*) cache=${option#*=}; echo new > "$cache" ;;
+          --fail-writing) touch "$cache.config" ;;
           --wrong) exit 2 ;;
           --seconds=600) echo $$; exec sleep 600 ;;
         esac
@@ -59,6 +60,7 @@ class TrainScriptTest {
   @CsvSource({
     "--seconds=1, 0, new",
     "--wrong, 2, old",
+    "--fail-writing, 1, old",
     "--help, 0, old",
     "-h, 0, old",
     "--version, 0, old",
