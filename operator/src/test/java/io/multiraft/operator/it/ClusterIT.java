@@ -426,4 +426,18 @@ class ClusterIT {
                       && world.statefulSet().getSpec().getReplicas() == 5);
     }
   }
+
+  @Test
+  void disconnectsFromTheNodesOfADeletedCluster() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(3);
+      world.letLook();
+      soon().until(() -> world.fleet().node(0).watchers() > 0);
+
+      world.deleteCluster();
+
+      soon().until(() -> world.fleet().node(0).watchers() == 0);
+    }
+  }
 }
