@@ -271,7 +271,7 @@ final class Tour {
     }
   }
 
-  private static boolean isReady(List<Condition> conditions) {
+  static boolean isReady(List<Condition> conditions) {
     return conditions.stream()
         .anyMatch(c -> c.type().equals("Ready") && c.status() == Condition.Status.True);
   }

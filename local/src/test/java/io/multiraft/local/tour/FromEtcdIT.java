@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.multiraft.crds.Condition;
 import io.multiraft.crds.RaftBackup;
 import io.multiraft.crds.RaftBackupStatus;
 import io.multiraft.crds.RaftCluster;
@@ -114,13 +113,7 @@ class FromEtcdIT {
         soon("the backup is taken")
             .until(
                 () -> resources.find(RaftBackup.class, "orders").getStatus(),
-                status ->
-                    status != null
-                        && status.conditions().stream()
-                            .anyMatch(
-                                one ->
-                                    one.type().equals("Ready")
-                                        && one.status() == Condition.Status.True));
+                status -> status != null && Tour.isReady(status.conditions()));
     assertThat(taken.last().revision()).isEqualTo(revision);
 
     resources.delete(RaftGroup.class, "orders");

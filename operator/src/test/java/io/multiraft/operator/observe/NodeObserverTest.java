@@ -104,7 +104,7 @@ class NodeObserverTest {
     soon().until(() -> changedGroups.containsAll(Set.of("default/nine", "default/seven")));
   }
 
-  /** The listener holds the lock of the stream, for which whoever stops that waits. */
+  /** A listener runs under the stream's lock, and stopping the stream needs that lock. */
   @Test
   void viewsCanBeReadWhileAStreamIsBeingStopped() throws Exception {
     soon().until(follow()::isSynced);
