@@ -41,6 +41,11 @@ final class EntryCache {
     return index >= firstIndex && index <= lastIndex ? slots[slot(index)] : null;
   }
 
+  /** Returns the index of the oldest entry; the largest number if there is none. */
+  synchronized long oldestIndex() {
+    return firstIndex <= lastIndex ? firstIndex : Long.MAX_VALUE;
+  }
+
   /** Reads the entry that is applied or evicted next. Without the lock: any result will do. */
   int prefetchOldest() {
     LogEntry[] all = slots;

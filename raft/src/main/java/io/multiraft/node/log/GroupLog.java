@@ -6,15 +6,16 @@ import io.multiraft.node.log.record.HousekeepingRecord.Compaction;
 import io.multiraft.node.log.record.HousekeepingRecord.GroupState;
 import io.multiraft.node.log.record.HousekeepingRecord.TailRewritten;
 import io.multiraft.node.log.record.LifecycleRecord;
-import io.multiraft.node.log.segment.EntryReader;
 import io.multiraft.node.log.segment.Segments;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.core.HardState;
+import io.multiraft.node.raft.core.LogRead;
 import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * The log of one group, a part of the node's log. Owned by the thread that drives the group's core,
@@ -43,6 +44,7 @@ public final class GroupLog implements MemberLog {
   private volatile long oldestReadOffset;
   private HardState hardState = HardState.INITIAL;
   private boolean hardStateStaged;
+  private boolean keepsApplied;
 
   GroupLog(int groupId, Segments segments, EntryCache cache) {
     this.groupId = groupId;
@@ -125,15 +127,21 @@ public final class GroupLog implements MemberLog {
   /**
    * Stages all entries again, so that the segments with their old copies can be deleted. Called
    * when the log asks for it ({@link PinnedSegment}).
+   *
+   * @param oldest the first entries of the log, as far as they were read from disk
+   * @return false if nothing was staged, because the others are not all cached
    */
-  public void rewriteTail() {
+  public boolean rewriteTail(List<LogEntry> oldest) {
     if (firstIndex() > lastIndex()) {
-      return;
+      return true;
     }
-    List<LogEntry> all = new ArrayList<>();
-    while (firstIndex() + all.size() <= lastIndex()) {
-      all.addAll(
-          entries(firstIndex() + all.size(), lastIndex(), Long.MAX_VALUE, Integer.MAX_VALUE));
+    List<LogEntry> all = new ArrayList<>(oldest);
+    for (long index = firstIndex() + oldest.size(); index <= lastIndex(); index++) {
+      LogEntry entry = cache.get(index);
+      if (entry == null) {
+        return false;
+      }
+      all.add(entry);
     }
     addStaged(
         StagedWrite.Housekeeping.of(
@@ -144,6 +152,12 @@ public final class GroupLog implements MemberLog {
       entryIndex.append(entry.term(), entry.type(), ~nextAppendId++);
       cache.append(lastIndex(), entry);
     }
+    return true;
+  }
+
+  /** Suspends {@link #evictApplied}, or resumes it. The bounds of the cache still hold. */
+  public void keepApplied(boolean keep) {
+    keepsApplied = keep;
   }
 
   /** All entries are read from this log offset on. Any thread. */
@@ -186,6 +200,26 @@ public final class GroupLog implements MemberLog {
    */
   @Override
   public List<LogEntry> entries(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    List<LogEntry> cached = cachedEntries(fromIndex, toIndex, maxBytes, maxEntries);
+    return cached.isEmpty()
+        ? prepareRead(fromIndex, toIndex, maxBytes, maxEntries).readWhile(() -> true)
+        : cached;
+  }
+
+  @Override
+  public LogRead prepareRead(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    checkRange(fromIndex, toIndex, maxEntries);
+    long lastIndex = Math.min(toIndex, fromIndex + maxEntries - 1);
+    long cachedFrom = Math.min(cache.oldestIndex(), lastIndex + 1);
+    long[] offsets = LongStream.range(fromIndex, cachedFrom).map(entryIndex::position).toArray();
+    List<LogEntry> cached =
+        cachedFrom > lastIndex
+            ? List.of()
+            : cachedEntries(cachedFrom, lastIndex, maxBytes, maxEntries);
+    return new SegmentRead(groupId, segments, entryIndex, fromIndex, offsets, cached, maxBytes);
+  }
+
+  private void checkRange(long fromIndex, long toIndex, int maxEntries) {
     if (fromIndex < firstIndex()
         || toIndex > lastIndex()
         || fromIndex > toIndex
@@ -194,24 +228,27 @@ public final class GroupLog implements MemberLog {
           "cannot read entries %d to %d, at most %d: the log has %d to %d"
               .formatted(fromIndex, toIndex, maxEntries, firstIndex(), lastIndex()));
     }
+  }
+
+  @Override
+  public List<LogEntry> cachedEntries(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    checkRange(fromIndex, toIndex, maxEntries);
     LogEntry first = cache.get(fromIndex);
     if (first != null && (fromIndex == toIndex || maxEntries == 1)) {
       return List.of(first); // the most frequent case by far where many groups are written
     }
     List<LogEntry> result = new ArrayList<>();
     long bytes = 0;
-    try (EntryReader disk = new EntryReader(segments)) {
-      for (long index = fromIndex; index <= toIndex && result.size() < maxEntries; index++) {
-        LogEntry entry = cache.get(index);
-        if (entry == null) {
-          entry = disk.read(groupId, index, entryIndex.position(index));
-        }
-        bytes += entry.payload().length;
-        if (bytes > maxBytes && !result.isEmpty()) {
-          break;
-        }
-        result.add(entry);
+    for (long index = fromIndex; index <= toIndex && result.size() < maxEntries; index++) {
+      LogEntry entry = cache.get(index);
+      if (entry == null) {
+        break;
       }
+      bytes += entry.payload().length;
+      if (bytes > maxBytes && !result.isEmpty()) {
+        break;
+      }
+      result.add(entry);
     }
     return result;
   }
@@ -256,7 +293,9 @@ public final class GroupLog implements MemberLog {
 
   @Override
   public void evictApplied(long appliedIndex, long replicatedIndex) {
-    cache.evictApplied(appliedIndex, replicatedIndex);
+    if (!keepsApplied) {
+      cache.evictApplied(appliedIndex, replicatedIndex);
+    }
   }
 
   @Override

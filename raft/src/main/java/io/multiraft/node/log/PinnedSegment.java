@@ -10,6 +10,9 @@ package io.multiraft.node.log;
  * @param remedy how the group releases the segment
  */
 public record PinnedSegment(int groupId, long lastIndex, long tailBytes, Remedy remedy) {
+  /** A tail that is written again is in memory as a whole. */
+  public static final long MAX_REWRITTEN_BYTES = 64 << 20;
+
   /** How a group releases the segment. */
   public enum Remedy {
     /** A snapshot, and when it is durable {@link GroupLog#compact} beyond that entry. */

@@ -37,9 +37,6 @@ final class SegmentPurger {
   /** To write a tail of this size again costs less than a snapshot. */
   private static final long SMALL_TAIL_BYTES = 256 << 10;
 
-  /** A tail that is written again is in memory as a whole. */
-  private static final long MAX_REWRITTEN_BYTES = 64 << 20;
-
   /** How often groups are asked to release the oldest segment while no new one starts. */
   static final long LOW_SPACE_REPORT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -100,7 +97,7 @@ final class SegmentPurger {
 
   /** Counts bytes that were written for the first time. */
   void addCredit(long bytes) {
-    creditBytes = Math.min(creditBytes + bytes, MAX_REWRITTEN_BYTES);
+    creditBytes = Math.min(creditBytes + bytes, PinnedSegment.MAX_REWRITTEN_BYTES);
   }
 
   /** A new segment has started: the previous one is complete. */

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -32,6 +33,7 @@ public final class SimulatedFiles implements FileLayer {
   private boolean full;
   private long usableBytes = Long.MAX_VALUE / 2;
   private boolean locked;
+  private Consumer<Path> onOpen = file -> {};
 
   /** Thrown by every operation after the power cut. */
   public static final class PowerCut extends IOException {
@@ -341,9 +343,15 @@ public final class SimulatedFiles implements FileLayer {
     return new SimulatedFile(content);
   }
 
+  /** Reports each existing file that is opened. */
+  public synchronized void onOpen(Consumer<Path> listener) {
+    onOpen = listener;
+  }
+
   @Override
   public synchronized OpenFile openForRead(Path file) throws IOException {
     checkPower();
+    onOpen.accept(file);
     if (content(file) == null) {
       throw new NoSuchFileException(file.toString());
     }

@@ -163,7 +163,7 @@ class GroupIndexRecoveryTest {
       log.onPinnedSegment(
           held -> {
             assertThat(held.groupId()).isEqualTo(2);
-            idle.rewriteTail();
+            Workload.rewriteTail(idle);
           });
       GroupLog busy = log.create(NodeLogTest.created(1, 1));
       for (int i = 1; i <= 200; i++) {

@@ -320,7 +320,7 @@ class LogBoundTest {
       GroupLog group = groups.get(pinned.groupId());
       applied.add(pinned.remedy());
       if (pinned.remedy() == Remedy.REWRITE) {
-        group.rewriteTail();
+        Workload.rewriteTail(group);
       } else if (pinned.lastIndex() >= group.firstIndex()) {
         boolean early = pinned.remedy() == Remedy.EARLY_SNAPSHOT;
         group.compact(

@@ -43,7 +43,7 @@ class PurgeTest {
           pinned -> {
             assertThat(pinned.groupId()).isEqualTo(2);
             assertThat(pinned.remedy()).isEqualTo(PinnedSegment.Remedy.REWRITE);
-            idle.rewriteTail();
+            Workload.rewriteTail(idle);
           });
       for (int i = 1; i <= 100; i++) {
         writeAndCompact(log, busy, i);
@@ -197,7 +197,7 @@ class PurgeTest {
           pinned -> {
             asked.add(pinned.remedy());
             if (pinned.remedy() == PinnedSegment.Remedy.REWRITE) {
-              stuck.rewriteTail();
+              Workload.rewriteTail(stuck);
             }
           });
       for (int i = 1; i <= 20; i++) {

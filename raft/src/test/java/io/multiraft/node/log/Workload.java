@@ -231,7 +231,7 @@ public final class Workload {
   private void fill(Batch batch) {
     for (int groupId : pinningGroupIds) {
       if (groups.containsKey(groupId)) {
-        logs.get(groupId).rewriteTail();
+        rewriteTail(logs.get(groupId));
         batch.add(logs.get(groupId));
         rewritten++;
       }
@@ -371,5 +371,14 @@ public final class Workload {
     ServerConfig server = new ServerConfig(1, 0, "host:1", "aux", false, false, 1);
     return new SnapshotMeta(
         index, term, new ClusterConfig(index / 2, 0, false, new byte[0], List.of(server)));
+  }
+
+  /** Reads and stages the whole log at once. */
+  static void rewriteTail(GroupLog log) {
+    if (!log.rewriteTail(List.of())) {
+      List<LogEntry> all =
+          log.entries(log.firstIndex(), log.lastIndex(), Long.MAX_VALUE, Integer.MAX_VALUE);
+      assertThat(log.rewriteTail(all)).isTrue();
+    }
   }
 }

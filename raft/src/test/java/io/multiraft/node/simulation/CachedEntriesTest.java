@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.replica.ReplicaInspector;
-import io.multiraft.node.log.GroupLog;
-import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.wire.RequestFrame;
 import java.io.IOException;
 import java.util.Set;
@@ -15,12 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Applied entries stay in memory only while a follower needs them. */
 @ExtendWith(SilentLog.class)
 class CachedEntriesTest {
-  /** Each read from disk returns a new object. */
-  @SuppressWarnings("ReferenceEquality")
   private static boolean isCached(RaftServer member, long index) {
-    GroupLog log = ReplicaInspector.log(member);
-    LogEntry first = log.entries(index, index, Long.MAX_VALUE, 1).get(0);
-    return first == log.entries(index, index, Long.MAX_VALUE, 1).get(0);
+    return !ReplicaInspector.log(member).cachedEntries(index, index, Long.MAX_VALUE, 1).isEmpty();
   }
 
   @Test

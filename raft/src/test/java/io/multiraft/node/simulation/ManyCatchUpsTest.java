@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.raft.core.CatchUpLimit;
+import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,7 +23,10 @@ class ManyCatchUpsTest {
   /** More than a follower gets at once, fewer than make a snapshot due. */
   private static final int COMMANDS = 20;
 
-  private static final int COMMAND_BYTES = 8 << 10;
+  /** More than a read expects, which must not overrun the window. */
+  private static final int FIRST_COMMAND_BYTES = 160 << 10;
+
+  private static final int MAX_APPEND_BYTES = 200 << 10;
   private static final int MAX_IN_FLIGHT_BYTES = 8 << 20;
 
   private final ThreeNodes nodes = new ThreeNodes(false, Long.MAX_VALUE);
@@ -36,17 +41,25 @@ class ManyCatchUpsTest {
     for (int id = 1; id <= GROUPS; id++) {
       for (int i = 0; i < COMMANDS; i++) {
         byte[] command = new Command(0, 1_000_000L * id + i).encode();
-        member(1, id).append(Arrays.copyOf(command, COMMAND_BYTES));
+        member(1, id).append(i == 0 ? Arrays.copyOf(command, FIRST_COMMAND_BYTES) : command);
       }
     }
     nodes.idle(10);
 
     Set<Integer> unanswered = new HashSet<>();
+    AtomicInteger bytes = new AtomicInteger();
     nodes.dropped =
         frame -> {
           if (frame instanceof RequestFrame request
               && request.destinationId() == 3
-              && request.entries().stream().anyMatch(e -> e.payload().length == COMMAND_BYTES)) {
+              && request.type() == MessageType.APPEND_ENTRIES_REQUEST
+              && request.hasBody()) {
+            request
+                .entries()
+                .forEach(
+                    entry ->
+                        bytes.addAndGet(
+                            entry.payload().length + CatchUpLimit.ENTRY_OVERHEAD_BYTES));
             unanswered.add(request.groupId());
             return true;
           }
@@ -54,13 +67,20 @@ class ManyCatchUpsTest {
         };
     nodes.nodes.get(3).start();
     nodes.idle(10);
-    int requestBytes = COMMANDS * (COMMAND_BYTES + CatchUpLimit.ENTRY_OVERHEAD_BYTES);
-    assertThat(unanswered).hasSize(MAX_IN_FLIGHT_BYTES / requestBytes + 1);
+    assertThat(bytes).hasValueBetween(MAX_IN_FLIGHT_BYTES, MAX_IN_FLIGHT_BYTES + MAX_APPEND_BYTES);
 
     nodes.dropped = frame -> false;
-    nodes.idle(100);
-    assertThat(IntStream.rangeClosed(1, GROUPS))
-        .allMatch(id -> member(3, id).status().lastIndex() == member(1, id).status().lastIndex());
+    nodes.idle(100); // unanswered requests give up their room
+    assertThat(IntStream.rangeClosed(1, GROUPS).filter(id -> !unanswered.contains(id)))
+        .isNotEmpty()
+        .allMatch(this::hasCaughtUp);
+
+    nodes.idle(70); // and are sent again after 16 election timeouts
+    assertThat(unanswered).allMatch(this::hasCaughtUp);
+  }
+
+  private boolean hasCaughtUp(int groupId) {
+    return member(3, groupId).status().lastIndex() == member(1, groupId).status().lastIndex();
   }
 
   private RaftServer member(int node, int groupId) {

@@ -47,6 +47,21 @@ final class Mutations {
               "if (lastPersistSequence <= durableSequence) {",
               "if (lastPersistSequence <= Long.MAX_VALUE) {"),
           new Mutation(
+              "entries for a follower are read on the event loop",
+              "raft/core/Replication",
+              ".cachedEntries(",
+              ".entries("),
+          new Mutation(
+              "entries to apply are read on the event loop",
+              "group/apply/BatchApplier",
+              ".cachedEntries(",
+              ".entries("),
+          new Mutation(
+              "a read that the log has overtaken is used",
+              "group/replica/LogReadResult",
+              "if (read.isStale()) {",
+              "if (read == null) {"),
+          new Mutation(
               "a removed group can be created again",
               "group/manager/Tombstones",
               "if (groups.contains(spec.groupId())) {",

@@ -219,6 +219,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
       checkRecovered(starting.log, starting.snapshots);
     }
     process = starting;
+    files.onOpen(file -> checkOpened(starting, file));
     environment.network().listen(id, this);
     SplittableRandom random = world.random().split();
     starting.host =
@@ -236,6 +237,17 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
             "starts, boot %d, incarnation %s"
                 .formatted(starting.identity.bootNumber(), starting.identity.incarnation()));
     return true;
+  }
+
+  /** Only a state on disk reads one entry on its event loop, when it is opened. */
+  private void checkOpened(NodeProcess running, Path file) {
+    if (file.startsWith(logDirectory())
+        && running.loops.stream().anyMatch(SimulatedLoop::inEventLoop)) {
+      boolean resumes =
+          StackWalker.getInstance()
+              .walk(calls -> calls.anyMatch(call -> call.getMethodName().equals("resumeAt")));
+      world.require(resumes, "node %s reads its log on an event loop", id);
+    }
   }
 
   private static RandomGenerator generator(SplittableRandom random) {

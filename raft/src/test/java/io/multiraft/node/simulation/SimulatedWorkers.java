@@ -52,6 +52,11 @@ final class SimulatedWorkers implements Workers {
   }
 
   @Override
+  public Executor logReads() {
+    return longTasks();
+  }
+
+  @Override
   public void replaceStuck() {
     // nothing is ever stuck here
   }

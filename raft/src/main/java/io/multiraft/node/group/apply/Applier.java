@@ -6,6 +6,7 @@ import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.LogRead;
 import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.List;
@@ -75,7 +76,9 @@ public final class Applier {
   private boolean stopped;
   private int consecutiveFailures;
 
-  /** Index that the current task reaches if it succeeds. */
+  /**
+   * Index that the current task reaches if it succeeds. A task that reads entries sets it itself.
+   */
   private long attemptingIndex;
 
   /** Highest target index of a task that threw. */
@@ -313,7 +316,11 @@ public final class Applier {
 
   private void applySlice() {
     long first = applied.index() + 1;
-    List<LogEntry> slice = batches.read(first, commitIndex);
+    List<LogEntry> slice = batches.cached(first, commitIndex);
+    if (slice.isEmpty()) {
+      applyFromDisk(first);
+      return;
+    }
     long last = applied.index() + slice.size();
     List<CommittedEntry> commands = BatchApplier.commands(first, slice);
     if (commands.isEmpty() && !hash.isEnd(last)) {
@@ -330,10 +337,37 @@ public final class Applier {
     run(
         pools.apply(),
         () -> batches.apply(to, last, commands, pools.nanoTime().getAsLong()),
-        results -> {
-          batches.adjustSize(commands.size());
-          batchApplied(slice, commands, results);
-        });
+        results -> batchApplied(slice, commands, results));
+  }
+
+  /** One task reads and applies, so the groups that wait for a worker do not fill the heap. */
+  private void applyFromDisk(long first) {
+    LogRead read = batches.prepareRead(first, commitIndex);
+    StateMachineRef to = current.ref();
+    applyingSinceNanos = pools.nanoTime().getAsLong();
+    run(pools.apply(), () -> readAndApply(read, first, to), Runnable::run);
+  }
+
+  /**
+   * On a worker; returns what follows on the loop. Committed entries stay valid if the log changes.
+   */
+  private Runnable readAndApply(LogRead read, long first, StateMachineRef to) {
+    List<LogEntry> slice;
+    List<CommittedEntry> commands;
+    try {
+      slice = read.readSlice(pools.nanoTime());
+      commands = BatchApplier.commands(first, slice);
+    } catch (RuntimeException e) { // a new state machine would not help
+      return () -> {
+        if (!read.isStale()) {
+          throw e;
+        }
+      };
+    }
+    attemptingIndex = first + slice.size() - 1;
+    List<byte[]> results =
+        batches.apply(to, attemptingIndex, commands, pools.nanoTime().getAsLong());
+    return () -> batchApplied(slice, commands, results);
   }
 
   /** Applies a quick batch at once; returns false if a worker has to apply it. */
@@ -353,7 +387,6 @@ public final class Applier {
     }
     applyingSinceNanos = 0;
     quick.took(batches.lastNanos());
-    batches.adjustSize(commands.size());
     batchApplied(slice, commands, results);
     if (applied.index() < commitIndex) {
       loop.accept(this::next); // after other groups
@@ -363,6 +396,7 @@ public final class Applier {
 
   private void batchApplied(
       List<LogEntry> slice, List<CommittedEntry> commands, List<byte[]> results) {
+    batches.adjustSize(commands.size());
     WindowHash window = batches.lastWindow(); // first: the outcome may start the next batch
     applied(slice, commands, results);
     if (window != null) {

@@ -4,6 +4,7 @@ import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.LogRead;
 import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.ArrayList;
@@ -34,10 +35,18 @@ final class BatchApplier {
     this.nanoTime = nanoTime;
   }
 
-  /** Returns the entries of the next batch, which ends with a hashed window at the latest. */
-  List<LogEntry> read(long first, long commitIndex) {
-    long last = Math.min(commitIndex, hash.endOfWindow(first));
-    return log.entries(first, last, MAX_BYTES, size.entries());
+  /** Returns the entries of the next batch; none if they are not cached. */
+  List<LogEntry> cached(long first, long commitIndex) {
+    return log.cachedEntries(first, last(first, commitIndex), MAX_BYTES, size.entries());
+  }
+
+  LogRead prepareRead(long first, long commitIndex) {
+    return log.prepareRead(first, last(first, commitIndex), MAX_BYTES, size.entries());
+  }
+
+  /** A batch ends with a hashed window at the latest. */
+  private long last(long first, long commitIndex) {
+    return Math.min(commitIndex, hash.endOfWindow(first));
   }
 
   /** Adapts the size of the next batches to how long the last one took. */

@@ -44,8 +44,6 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   private final Consumer<Throwable> onFatal;
   private final TimerQueue timers;
   private final ElectionLimiter electionLimiter;
-  private final TimeShare catchUpTime;
-
   private final RunQueue queued = new RunQueue();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Set<LoopMember> groups = new LinkedHashSet<>();
@@ -97,7 +95,6 @@ public final class GroupEventLoop implements DurableCallback.Loop {
     this.timers =
         new TimerQueue(loop, clock, Math.max(1, heartbeatNanos / TIMER_STEPS_PER_HEARTBEAT));
     this.electionLimiter = new ElectionLimiter(this, ELECTION_HEARTBEATS * heartbeatNanos);
-    this.catchUpTime = new TimeShare(lastTurnNanos);
     scheduleWithFixedDelay(heartbeatNanos, this::sweep);
   }
 
@@ -118,11 +115,6 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   /** Limits concurrent elections. */
   public ElectionLimiter electionLimiter() {
     return electionLimiter;
-  }
-
-  /** Limits the time in which groups read old entries for followers that lag. */
-  public TimeShare catchUpTime() {
-    return catchUpTime;
   }
 
   /** The node's clock. Any thread. */

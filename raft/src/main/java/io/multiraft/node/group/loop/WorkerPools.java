@@ -10,10 +10,15 @@ import java.util.function.LongSupplier;
  * @param apply runs state machines: many short tasks
  * @param queries like {@code apply}, but throws once the node is closed
  * @param longTasks writes, reads and restores snapshots
+ * @param logReads reads entries from disk
  * @param nanoTime the node's clock
  */
 public record WorkerPools(
-    Executor apply, Executor queries, Executor longTasks, LongSupplier nanoTime) {
+    Executor apply,
+    Executor queries,
+    Executor longTasks,
+    Executor logReads,
+    LongSupplier nanoTime) {
   /** A task without progress for this long counts as stuck. */
   public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(10);
 }

@@ -6,14 +6,18 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Worker threads that apply entries, and a few for long tasks. Stuck threads are replaced. */
+/**
+ * Worker threads that apply entries, and a few for long tasks and for reading the log. Stuck
+ * threads are replaced.
+ */
 public final class WorkerThreads implements Workers {
   private static final int MAX_STUCK_WORKERS = 16;
   private static final int LONG_TASK_THREADS = 2;
-  private static final long STUCK_LONG_TASK_NANOS = WorkerPools.STUCK_NANOS;
+  private static final int LOG_READ_THREADS = 2;
 
   private final WorkerPool apply;
   private final WorkerPool longTasks;
+  private final WorkerPool logReads;
   private final Consumer<Throwable> onFatal;
 
   /**
@@ -25,23 +29,15 @@ public final class WorkerThreads implements Workers {
    */
   public WorkerThreads(
       int applyThreads, Function<String, ThreadFactory> factories, Consumer<Throwable> onFatal) {
-    this.apply =
-        new WorkerPool(
-            "apply",
-            factories.apply("apply"),
-            applyThreads,
-            MAX_STUCK_WORKERS,
-            WorkerPools.STUCK_NANOS,
-            onFatal);
-    this.longTasks =
-        new WorkerPool(
-            "snapshots",
-            factories.apply("snapshots"),
-            LONG_TASK_THREADS,
-            MAX_STUCK_WORKERS,
-            STUCK_LONG_TASK_NANOS,
-            onFatal);
     this.onFatal = onFatal;
+    this.apply = pool("apply", applyThreads, factories);
+    this.longTasks = pool("snapshots", LONG_TASK_THREADS, factories);
+    this.logReads = pool("log-reader", LOG_READ_THREADS, factories);
+  }
+
+  private WorkerPool pool(String name, int threads, Function<String, ThreadFactory> factories) {
+    return new WorkerPool(
+        name, factories.apply(name), threads, MAX_STUCK_WORKERS, WorkerPools.STUCK_NANOS, onFatal);
   }
 
   @Override
@@ -64,6 +60,11 @@ public final class WorkerThreads implements Workers {
   }
 
   @Override
+  public Executor logReads() {
+    return logReads;
+  }
+
+  @Override
   public void replaceStuck() {
     replaceStuck(System.nanoTime()); // not comparable with the clock of the event loops
   }
@@ -71,6 +72,7 @@ public final class WorkerThreads implements Workers {
   void replaceStuck(long nowNanos) {
     apply.replaceStuck(nowNanos);
     longTasks.replaceStuck(nowNanos);
+    logReads.replaceStuck(nowNanos);
   }
 
   @Override
@@ -82,5 +84,6 @@ public final class WorkerThreads implements Workers {
   public void close() {
     apply.close();
     longTasks.close();
+    logReads.close();
   }
 }

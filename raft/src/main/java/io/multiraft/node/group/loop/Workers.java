@@ -19,6 +19,9 @@ public interface Workers extends AutoCloseable {
   /** Writes, reads and restores snapshots, which may take minutes. */
   Executor longTasks();
 
+  /** Reads entries from disk for followers and for tails that are rewritten. */
+  Executor logReads();
+
   /** Replaces stuck workers; called every second. */
   void replaceStuck();
 

@@ -15,6 +15,7 @@ import io.multiraft.node.group.replica.Peers;
 import io.multiraft.node.group.replica.ReplicaContext;
 import io.multiraft.node.group.replica.ReplicaEvents;
 import io.multiraft.node.group.replica.ReplicaLimits;
+import io.multiraft.node.group.replica.TailReads;
 import io.multiraft.node.group.snapshot.SnapshotResources;
 import io.multiraft.node.log.NodeLog;
 import io.multiraft.node.log.RecoveredState;
@@ -158,7 +159,8 @@ public final class GroupHost implements AutoCloseable {
     register.addListener(nodes::observeBoot);
     CatchUpWindows catchUp = new CatchUpWindows(raftConfig.limits().maxInFlightBytes(), clock);
     WorkerPools pools =
-        new WorkerPools(workers.apply(), workers.queries(), workers.longTasks(), clock);
+        new WorkerPools(
+            workers.apply(), workers.queries(), workers.longTasks(), workers.logReads(), clock);
     ReplicaContext context =
         new ReplicaContext(
             self,
@@ -168,6 +170,7 @@ public final class GroupHost implements AutoCloseable {
             new Peers(peers, forwarding, nodes, health, catchUp),
             pools,
             SnapshotResources.of(config.snapshots(), disk.snapshots(), snapshotPeers, pools),
+            new TailReads(pools.logReads()),
             new ChangeFeed(),
             events);
     manager = new GroupManager(recovered, peering.dispatcher(), tombstones, context, loops, random);

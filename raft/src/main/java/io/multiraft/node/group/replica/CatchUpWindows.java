@@ -53,12 +53,30 @@ public final class CatchUpWindows {
   }
 
   /** Counts a request until the returned receiver gets its result, and passes that on. */
-  synchronized PeerResponse count(String endpoint, long bytes, PeerResponse receiver) {
-    Counted request = new Counted(endpoint, bytes, receiver);
+  PeerResponse count(String endpoint, long bytes, PeerResponse receiver) {
+    Runnable release = reserve(endpoint, bytes);
+    return new PeerResponse() {
+      @Override
+      public void onResponse(ResponseFrame response) {
+        release.run();
+        receiver.onResponse(response);
+      }
+
+      @Override
+      public void onFailure(boolean surelyNotSent) {
+        release.run();
+        receiver.onFailure(surelyNotSent);
+      }
+    };
+  }
+
+  /** Takes room until the returned action runs. */
+  synchronized Runnable reserve(String endpoint, long bytes) {
+    Counted request = new Counted(endpoint, bytes);
     Window window = windows.computeIfAbsent(endpoint, any -> new Window());
     window.requests.add(request);
     window.bytes += bytes;
-    return request;
+    return () -> release(request);
   }
 
   private synchronized void release(Counted request) {
@@ -71,28 +89,14 @@ public final class CatchUpWindows {
     }
   }
 
-  private final class Counted implements PeerResponse {
+  private final class Counted {
     private final String endpoint;
     private final long bytes;
-    private final PeerResponse receiver;
     private final long sentNanos = clock.getAsLong();
 
-    Counted(String endpoint, long bytes, PeerResponse receiver) {
+    Counted(String endpoint, long bytes) {
       this.endpoint = endpoint;
       this.bytes = bytes;
-      this.receiver = receiver;
-    }
-
-    @Override
-    public void onResponse(ResponseFrame response) {
-      release(this);
-      receiver.onResponse(response);
-    }
-
-    @Override
-    public void onFailure(boolean surelyNotSent) {
-      release(this);
-      receiver.onFailure(surelyNotSent);
     }
   }
 }

@@ -88,6 +88,10 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   @Prefetched private final ReplicaRequests requests;
   @Prefetched private final TurnReview review;
   private final ReplicaLifecycle lifecycle;
+
+  /** Null with a program's own log storage, which pins no segments. */
+  private final TailRewriter tailRewriter;
+
   @Prefetched private final ClientAccess clientAccess;
 
   @Prefetched(afterSync = true)
@@ -122,7 +126,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     executor = new ReplicaExecutor(this, loop);
     status = new ReplicaStatus(spec, serverId, context, this::nodeAnswers);
     messenger = new MessageSender(serverId, core, nodes, link, incoming, executor);
-    core.limitCatchUp(new CatchUpPacer(core, loop, nodes.catchUp()));
+    CatchUpPacer catchUp = new CatchUpPacer(core, log, executor, context.pools(), nodes.catchUp());
+    core.limitCatchUp(catchUp);
+    core.setEntryLoader(catchUp);
     config = new DurableConfig(core, messenger, this::refreshStatus);
     quiescence = new GroupQuiescence(spec.groupId(), serverId, core, nodes.watched());
     ticker = new RaftTicker(this, core, loop, quiescence);
@@ -162,7 +168,24 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     lifecycle =
         new ReplicaLifecycle(
             this, core, loop, executor, state, requests, this::stopParts, this::updateStatus);
+    tailRewriter = log instanceof GroupLog shared ? tailRewriter(shared, context) : null;
     updateStatus(loop.nanoTime());
+  }
+
+  /** Also works for a failed replica: the next start of the node may run it again. */
+  private TailRewriter tailRewriter(GroupLog shared, ReplicaContext context) {
+    return new TailRewriter(
+        shared,
+        context.tailReads(),
+        action ->
+            loop.execute(
+                this,
+                () -> {
+                  action.run();
+                  loop.markDirty(this);
+                }),
+        () -> !lifecycle.hasReleasedLog() && !context.log().isLowOnSpace(),
+        this::compactBySnapshot);
   }
 
   /** Microseconds since the epoch, for entries with a timestamp. */
@@ -298,19 +321,20 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   /** Lets the node's log delete a segment that only this group still needs. Any thread. */
   public void unpinSegment(PinnedSegment held) {
     switch (held.remedy()) {
-      case SNAPSHOT -> executor.execute(() -> snapshots.compactUpTo(held.lastIndex()));
+      case SNAPSHOT -> compactBySnapshot(held);
       case EARLY_SNAPSHOT -> executor.execute(() -> snapshots.prepareCompaction(held.lastIndex()));
-      case REWRITE -> loop.execute(this, this::rewriteTail);
+      case REWRITE -> loop.execute(this, () -> rewriteTail(held));
     }
   }
 
-  /** Also for a failed replica: the next start of the node may run it again. */
-  private void rewriteTail() {
-    if (!lifecycle.hasReleasedLog()
-        && log instanceof GroupLog shared) { // only such a log pins segments
-      shared.rewriteTail();
-      loop.markDirty(this);
+  private void rewriteTail(PinnedSegment held) {
+    if (tailRewriter != null) {
+      tailRewriter.start(held);
     }
+  }
+
+  private void compactBySnapshot(PinnedSegment held) {
+    executor.execute(() -> snapshots.compactUpTo(held.lastIndex()));
   }
 
   private CompletableFuture<Long> takeSnapshot() {

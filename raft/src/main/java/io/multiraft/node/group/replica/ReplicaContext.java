@@ -17,6 +17,7 @@ import io.multiraft.node.raft.NodeRef;
  * @param nodes the other nodes
  * @param pools run what would block an event loop
  * @param snapshots resources shared by all snapshots
+ * @param tailReads shared by all rewrites of log tails
  * @param feed publishes status changes
  * @param events counts what happens to all replicas
  */
@@ -28,5 +29,6 @@ public record ReplicaContext(
     Peers nodes,
     WorkerPools pools,
     SnapshotResources snapshots,
+    TailReads tailReads,
     ChangeFeed feed,
     ReplicaEvents events) {}

@@ -4,8 +4,8 @@ import io.multiraft.node.raft.core.RaftMessage.AppendRequest;
 
 /**
  * Limits the committed entries that are on their way to followers that lack them. A node that
- * returns lacks entries of all its groups, and if each sent its whole window, reading them would
- * stop the leaders, and most requests would expire in queues.
+ * returns lacks entries of all its groups, and if each sent its whole window, they would fill the
+ * memory, and most requests would expire in queues.
  */
 public interface CatchUpLimit {
   /** Counted for each entry, since small ones also take time. */
@@ -16,9 +16,6 @@ public interface CatchUpLimit {
    * again after its next input, at the latest with its next heartbeat.
    */
   long roomBytes(int serverId);
-
-  /** The entries of a request were read, right after {@link #roomBytes} was asked. */
-  default void entriesRead() {}
 
   /** Returns how much room a request takes until it is answered; 0 if it has only new entries. */
   static long bytesOf(AppendRequest request) {

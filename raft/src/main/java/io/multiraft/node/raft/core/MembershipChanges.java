@@ -1,7 +1,6 @@
 package io.multiraft.node.raft.core;
 
 import io.multiraft.node.raft.ClusterConfig;
-import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.MembershipChange.AddLearner;
 import io.multiraft.node.raft.MembershipChange.AddServer;
@@ -98,18 +97,8 @@ final class MembershipChanges {
         || committed - match > config.limits().maxPromotionLagEntries()) {
       return false;
     }
-    if (committed <= match) {
-      return true;
-    }
-    int lag = (int) (committed - match);
-    long bytes = 0;
-    int found = 0;
-    for (LogEntry entry :
-        state.log().entries(match + 1, committed, config.limits().maxPromotionLagBytes(), lag)) {
-      bytes += entry.payload().length;
-      found++;
-    }
-    return found == lag && bytes <= config.limits().maxPromotionLagBytes();
+    return committed <= match
+        || replication.lacksAtMost(serverId, config.limits().maxPromotionLagBytes());
   }
 
   /** A node can be known to have ended before its members are missed. */

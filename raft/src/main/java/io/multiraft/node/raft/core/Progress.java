@@ -61,6 +61,8 @@ final class Progress {
   private long removalIndex;
   private long removalCorrelation;
   private long removalNoticeDeadlineNanos;
+  private LoadedEntries loaded;
+  private int meanLoadedBytes;
 
   /**
    * @param firstCorrelation of the first request to this follower; responses to older ones come
@@ -133,6 +135,41 @@ final class Progress {
   /** Whether a request with entries, or a probe, is unanswered. */
   boolean hasEntriesInFlight() {
     return inFlightMessages > 0;
+  }
+
+  /** Returns how many more full requests fit into the window. */
+  long freeRequests(RaftLimits limits) {
+    return Math.min(
+        limits.maxInFlightMessages() - inFlightMessages,
+        (limits.maxInFlightBytes() - inFlightBytes) / batchBytes(limits.maxAppendBytes()));
+  }
+
+  /** Returns the payload bytes of the unanswered requests that begin at or before this entry. */
+  long inFlightBytesUpTo(long index) {
+    long bytes = 0;
+    for (int i = 0; i < inFlight.size(); i++) {
+      if (!isHeartbeat(i) && inFlight.get(i, PREVIOUS_INDEX) < index) {
+        bytes += inFlight.get(i, BYTES);
+      }
+    }
+    return bytes;
+  }
+
+  void loaded(LoadedEntries entries) {
+    loaded = entries;
+    meanLoadedBytes = entries.meanBytes();
+  }
+
+  /** Returns the mean size of the entries last read from disk for this follower; 0 if unknown. */
+  int meanLoadedBytes() {
+    return meanLoadedBytes;
+  }
+
+  /** Returns what was read from disk for this follower since the last call; null if nothing. */
+  LoadedEntries takeLoaded() {
+    LoadedEntries taken = loaded;
+    loaded = null;
+    return taken;
   }
 
   /** Whether one more request with entries may be sent. */

@@ -73,6 +73,19 @@ public final class RaftCore {
     state.setCatchUpLimit(limit);
   }
 
+  /** Required unless the log has all entries in memory. */
+  public void setEntryLoader(EntryLoader loader) {
+    state.setEntryLoader(loader);
+  }
+
+  /** Ends {@link EntryLoader#load}. The next Ready sends what the follower still lacks of them. */
+  public void entriesLoaded(int serverId, LoadedEntries entries, long nowNanos) {
+    state.advanceTime(nowNanos);
+    if (isLeader() && !isQuiescent()) {
+      raft.leadership().replication().loaded(serverId, entries);
+    }
+  }
+
   /**
    * Handles a message. The response to a request is in one of the next Readys, possibly much later.
    *

@@ -28,10 +28,23 @@ public interface RaftLog {
 
   /**
    * Returns entries from {@code fromIndex} to at most {@code toIndex} (inclusive): at least one,
-   * and as many as fit into {@code maxBytes} of payload and {@code maxEntries}. All must be in the
-   * log.
+   * and no more than fit into {@code maxBytes} of payload and {@code maxEntries}. All must be in
+   * the log. May wait for the disk.
    */
   List<LogEntry> entries(long fromIndex, long toIndex, long maxBytes, int maxEntries);
+
+  /**
+   * Like {@link #entries}, but ends before an entry that is not in memory, so it may return none.
+   */
+  default List<LogEntry> cachedEntries(
+      long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    return entries(fromIndex, toIndex, maxBytes, maxEntries);
+  }
+
+  /** Prepares to read entries of which {@link #cachedEntries} has returned none. */
+  default LogRead prepareRead(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    throw new IllegalStateException("all entries are in memory");
+  }
 
   /**
    * Returns the indices of configurations ({@link EntryType#CONF}) from {@code fromIndex} to {@code

@@ -47,6 +47,7 @@ final class RaftState {
   private boolean commitsAwaited;
   private SnapshotMeta installed;
   private CatchUpLimit catchUpLimit = serverId -> Long.MAX_VALUE;
+  private EntryLoader entryLoader;
 
   RaftState(
       RaftConfig config,
@@ -98,6 +99,14 @@ final class RaftState {
     commitTo(Math.max(commitIndex, membership.impliedCommitIndex()));
     durability = new PersistedReadys(log.lastIndex(), hardState);
     outbox = new Outbox(random.nextLong() >>> 2);
+  }
+
+  EntryLoader entryLoader() {
+    return entryLoader;
+  }
+
+  void setEntryLoader(EntryLoader loader) {
+    entryLoader = loader;
   }
 
   CatchUpLimit catchUpLimit() {

@@ -17,9 +17,6 @@ final class Replication {
   /** How long a removed member is still sent the entry that removes it. */
   private static final int REMOVAL_NOTICE_ELECTION_TIMEOUTS = 5;
 
-  /** A follower that lacks no more gets them at once: a quorum or a transfer may wait for it. */
-  private static final int FEW_ENTRIES = 16;
-
   private final RaftState state;
   private final RaftConfig config;
   private final long term;
@@ -180,6 +177,13 @@ final class Replication {
     Progress peer = peer(serverId);
     if (peer != null) {
       peer.undelivered(correlation);
+    }
+  }
+
+  void loaded(int serverId, LoadedEntries entries) {
+    Progress peer = peer(serverId);
+    if (peer != null) {
+      peer.loaded(entries);
     }
   }
 
@@ -347,27 +351,29 @@ final class Replication {
       peer.snapshotRequested();
       state.outbox().wantSnapshot(peer.serverId());
     }
+    LoadedEntries loaded = peer.takeLoaded();
     AppendRequest sent = null;
     long catchUpBytes = 0;
     // Send a probe even without entries: an idle group has none for a new member.
     while ((peer.nextIndex() <= lastIndex || peer.isMatchUnknown())
         && peer.canSendEntries(config, state.nowNanos())) {
       long prevIndex = peer.nextIndex() - 1;
-      boolean withEntries = prevIndex < lastIndex && takesEntries(peer, catchUpBytes);
-      if (!withEntries && !peer.isMatchUnknown()) {
+      boolean isLoaded =
+          loaded != null
+              && loaded.contains(peer.nextIndex())
+              && (loaded.fitTheirRoom() || takesEntries(peer, catchUpBytes));
+      AppendRequest next =
+          isLoaded
+              ? request(
+                  prevIndex,
+                  loaded.from(
+                      peer.nextIndex(), batchBytes(peer), config.limits().maxAppendEntries()))
+              : nextRequest(peer, sent == null ? others : null, catchUpBytes);
+      if (next == null) {
         break;
       }
-      boolean same =
-          withEntries
-              && sent == null
-              && others != null
-              && others.prevLogIndex() == prevIndex
-              && !peer.limitsBatchBytes();
-      sent = same ? others : request(prevIndex, withEntries ? entries(peer, lastIndex) : List.of());
-      if (withEntries && prevIndex < state.commitIndex()) {
-        state.catchUpLimit().entriesRead();
-        catchUpBytes += CatchUpLimit.bytesOf(sent);
-      }
+      sent = next;
+      catchUpBytes += CatchUpLimit.bytesOf(sent);
       List<LogEntry> entries = sent.entries();
       long bytes = 0;
       for (int i = 0; i < entries.size(); i++) {
@@ -387,9 +393,42 @@ final class Replication {
   }
 
   /**
+   * Returns a request with cached entries, or a probe; null if the follower has to wait.
+   *
+   * @param others a request for another follower that may be used again, or null
+   * @param sentBytes room that requests of this round will take
+   */
+  private AppendRequest nextRequest(Progress peer, AppendRequest others, long sentBytes) {
+    long prevIndex = peer.nextIndex() - 1;
+    long lastIndex = state.log().lastIndex();
+    if (prevIndex < lastIndex && takesEntries(peer, sentBytes)) {
+      if (others != null
+          && others.prevLogIndex() == prevIndex
+          && !others.entries().isEmpty()
+          && !peer.limitsBatchBytes()) {
+        return others;
+      }
+      List<LogEntry> cached =
+          state
+              .log()
+              .cachedEntries(
+                  peer.nextIndex(),
+                  lastIndex,
+                  batchBytes(peer),
+                  config.limits().maxAppendEntries());
+      if (!cached.isEmpty()) {
+        return request(prevIndex, cached);
+      }
+      if (!peer.isMatchUnknown()) {
+        CatchUp.load(state, peer, sentBytes);
+      }
+    }
+    return peer.isMatchUnknown() ? request(prevIndex, List.of()) : null;
+  }
+
+  /**
    * Whether to read and send the follower's next entries now. A silent one would get the same with
-   * each probe; it answers a heartbeat first. Half of the room to catch up is for followers that
-   * have nothing on its way, so that one long backlog does not hold up all others.
+   * each probe; it answers a heartbeat first.
    *
    * @param sentBytes room that requests of this round will take
    */
@@ -397,13 +436,7 @@ final class Replication {
     if ((!peer.isStreaming() || peer.hasEntriesInFlight()) && !isLive(peer.serverId())) {
       return false;
     }
-    if (peer.nextIndex() > state.commitIndex()) {
-      return true;
-    }
-    long roomBytes = state.catchUpLimit().roomBytes(peer.serverId()) - sentBytes;
-    return peer.hasEntriesInFlight()
-        ? roomBytes > config.limits().maxInFlightBytes() / 2
-        : roomBytes > 0 || state.commitIndex() - peer.nextIndex() < FEW_ENTRIES;
+    return peer.nextIndex() > state.commitIndex() || CatchUp.hasRoom(state, peer, sentBytes);
   }
 
   /** Whether this follower lacks entries or, if requested, the commit index. */
@@ -429,14 +462,8 @@ final class Replication {
     }
   }
 
-  private List<LogEntry> entries(Progress peer, long toIndex) {
-    return state
-        .log()
-        .entries(
-            peer.nextIndex(),
-            toIndex,
-            peer.batchBytes(config.limits().maxAppendBytes()),
-            config.limits().maxAppendEntries());
+  private long batchBytes(Progress peer) {
+    return peer.batchBytes(config.limits().maxAppendBytes());
   }
 
   /** The previous entry is one that the follower has, so it can answer at once. */
@@ -474,6 +501,11 @@ final class Replication {
     return serverId == state.selfServerId()
         ? state.durability().durableIndex()
         : peer(serverId).matchIndex();
+  }
+
+  /** See {@link CatchUp#lacksAtMost}. */
+  boolean lacksAtMost(int serverId, long maxBytes) {
+    return CatchUp.lacksAtMost(state, peer(serverId), maxBytes);
   }
 
   /** Returns the highest index that all followers have; the largest number if there are none. */

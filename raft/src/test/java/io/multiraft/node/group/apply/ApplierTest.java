@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs tasks and callbacks of the applier one at a time, in the order that each test needs. */
 class ApplierTest {
@@ -40,6 +41,7 @@ class ApplierTest {
   private final List<WindowHash> windows = new ArrayList<>();
   private int comparisonFormat = 1;
   private boolean quick;
+  private boolean cached = true;
   private boolean throwsWhenAsked;
   private long nanos;
   private long nanosBetweenLooks = 1;
@@ -56,10 +58,17 @@ class ApplierTest {
           "group 7",
           this::machine,
           new Saved(),
-          new ListLog(() -> log.stream().map(ApplierTest::entry).toList(), () -> logFirstIndex),
+          new ListLog(
+              () -> log.stream().map(ApplierTest::entry).toList(),
+              () -> logFirstIndex,
+              () -> cached),
           new StateHasher(4),
           new WorkerPools(
-              poolTasks::add, poolTasks::add, poolTasks::add, () -> nanos += nanosBetweenLooks),
+              poolTasks::add,
+              poolTasks::add,
+              poolTasks::add,
+              poolTasks::add,
+              () -> nanos += nanosBetweenLooks),
           loopTasks::add,
           new Outcome());
 
@@ -269,7 +278,42 @@ class ApplierTest {
   }
 
   @Test
-  void stopsReplicaAfterRepeatedExceptions() {
+  void readsEvenQuickBatchesFromDiskOnWorker() {
+    quick = true;
+    cached = false;
+    log.addAll(List.of("a", "b", "conf", "c", "d"));
+    applier.committed(5);
+    assertThat(text()).isEmpty();
+    settle();
+    assertThat(results).containsExactly("1=a", "2=ab", "4=abc", "5=abcd");
+    assertThat(windows).hasSize(1);
+  }
+
+  @Test
+  void damageOnDiskIsNotBlamedOnStateMachine() {
+    cached = false;
+    log.add("rotten");
+    applier.committed(1);
+    assertThatThrownBy(this::settle).hasMessageContaining("checksum mismatch in entry 1");
+    assertThat(machines).hasSize(1);
+  }
+
+  @Test
+  void restoresSnapshotThatReplacesEntriesDuringTheirRead() {
+    cached = false;
+    log.addAll(List.of("a", "b", "c"));
+    applier.committed(3);
+    saved = new AppliedPosition(2, 1, BEGINNING.config());
+    savedText = "AB";
+    logFirstIndex = 3;
+    settle();
+    assertThat(text()).isEqualTo("ABc");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void stopsReplicaAfterRepeatedExceptions(boolean inMemory) {
+    cached = inMemory;
     log.addAll(List.of("a", "b"));
     throwsLeft = Integer.MAX_VALUE;
     applier.committed(2);

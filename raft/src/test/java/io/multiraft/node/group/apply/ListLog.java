@@ -1,9 +1,11 @@
 package io.multiraft.node.group.apply;
 
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.LogRead;
 import io.multiraft.node.raft.core.RaftLog;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -11,8 +13,14 @@ import java.util.function.Supplier;
  * A log backed by a list; appending needs a mutable one.
  *
  * @param all the entries from index 1 on, including compacted ones
+ * @param cached whether they are in memory
  */
-public record ListLog(Supplier<List<LogEntry>> all, LongSupplier first) implements RaftLog {
+public record ListLog(Supplier<List<LogEntry>> all, LongSupplier first, BooleanSupplier cached)
+    implements RaftLog {
+  public ListLog(Supplier<List<LogEntry>> all, LongSupplier first) {
+    this(all, first, () -> true);
+  }
+
   /** A log that starts at index 1. */
   public ListLog(Supplier<List<LogEntry>> all) {
     this(all, () -> 1);
@@ -40,6 +48,26 @@ public record ListLog(Supplier<List<LogEntry>> all, LongSupplier first) implemen
     }
     long to = Math.min(toIndex, fromIndex + maxEntries - 1);
     return all.get().subList((int) fromIndex - 1, (int) to);
+  }
+
+  @Override
+  public List<LogEntry> cachedEntries(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    return cached.getAsBoolean() ? entries(fromIndex, toIndex, maxBytes, maxEntries) : List.of();
+  }
+
+  @Override
+  public LogRead prepareRead(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    return new LogRead() {
+      @Override
+      public List<LogEntry> readWhile(BooleanSupplier condition) {
+        return entries(fromIndex, toIndex, maxBytes, maxEntries);
+      }
+
+      @Override
+      public boolean isStale() {
+        return fromIndex < firstIndex();
+      }
+    };
   }
 
   @Override

@@ -73,7 +73,8 @@ class SnapshotCreatorTest {
     files.createDirectories(Path.of("/data"));
     SnapshotStore store = SnapshotStore.open(files, Path.of("/data"), 0);
     WorkerPools pools =
-        new WorkerPools(poolTasks::add, poolTasks::add, poolTasks::add, () -> nowNanos);
+        new WorkerPools(
+            poolTasks::add, poolTasks::add, poolTasks::add, poolTasks::add, () -> nowNanos);
     saved = new DurableSnapshots(7, store, log, BEGINNING, Optional.empty());
     applier =
         new Applier(

@@ -3,6 +3,8 @@ package io.multiraft.node.raft.core;
 import static io.multiraft.node.raft.core.Scenario.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.raft.EntryType;
+import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.MembershipChange.AddLearner;
 import io.multiraft.node.raft.MembershipChange.AddServer;
 import io.multiraft.node.raft.MembershipChange.Demote;
@@ -15,8 +17,11 @@ import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.core.RaftMessage.AppendResponse;
 import io.multiraft.node.raft.core.RaftMessage.VoteRequest;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How members come and go, one at a time; the transcripts are the specification. */
 class MembershipTranscriptTest {
@@ -160,6 +165,36 @@ class MembershipTranscriptTest {
     Scenario s = withLearner();
     s.propose(1, CONFIG.limits().maxPromotionLagEntries() + 500);
     assertThat(s.change(1, new Promote(4))).isInstanceOf(MembershipResult.Started.class);
+  }
+
+  @Test
+  void promotesLearnerOnceTheSizeOfItsEntriesOnDiskCanBeEstimated() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.propose(1, 5);
+    s.deliverAll();
+    s.log(1).evict(5);
+    s.core(1).setEntryLoader((serverId, from, bytes, entries) -> {});
+    s.join(4);
+    s.change(1, learner(4));
+    s.deliverAll();
+    s.heartbeat(1);
+    assertThat(s.change(1, new Promote(4))).isInstanceOf(MembershipResult.NotCaughtUp.class);
+
+    s.entriesLoaded(1, 4, 1, 1);
+    assertThat(s.change(1, new Promote(4))).isInstanceOf(MembershipResult.Started.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, Started", "5, NotCaughtUp"})
+  void promotionCountsCommittedBytesThatAreOnTheirWay(int mebibytes, String result) {
+    Scenario s = withLearner();
+    LogEntry large = LogEntry.of(0, EntryType.APP_LOG, new byte[1 << 20]);
+    s.core(1).propose(Collections.nCopies(mebibytes, large), 0);
+    s.tick(1);
+    s.exchange(1, 2);
+    s.propose(1, 1);
+    assertThat(s.change(1, new Promote(4)).getClass().getSimpleName()).isEqualTo(result);
   }
 
   @Test

@@ -143,6 +143,15 @@ final class Scenario {
     with(id, core -> core.tick(false, nowNanos));
   }
 
+  void entriesLoaded(int id, int follower, long fromIndex, long toIndex) {
+    List<LogEntry> entries = log(id).entries(fromIndex, toIndex, Long.MAX_VALUE, Integer.MAX_VALUE);
+    with(
+        id,
+        core ->
+            core.entriesLoaded(
+                follower, new LoadedEntries(fromIndex, Long.MAX_VALUE, entries), nowNanos));
+  }
+
   void tick(int id) {
     with(id, core -> core.tick(false, nowNanos));
   }

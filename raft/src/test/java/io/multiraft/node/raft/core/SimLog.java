@@ -38,6 +38,7 @@ final class SimLog implements RaftLog {
   private final Observer observer;
   private final ToLongFunction<SnapshotMeta> snapshotHash;
   private Base base;
+  private long evictedIndex;
   private List<SimDisk.LogRecord> staged = new ArrayList<>();
 
   /**
@@ -98,6 +99,17 @@ final class SimLog implements RaftLog {
       found.add(entry(index));
     }
     return found;
+  }
+
+  /** Entries up to this index are not cached from now on. */
+  void evict(long index) {
+    evictedIndex = index;
+  }
+
+  @Override
+  public List<LogEntry> cachedEntries(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
+    List<LogEntry> found = entries(fromIndex, toIndex, maxBytes, maxEntries);
+    return fromIndex <= evictedIndex ? List.of() : found;
   }
 
   @Override
