@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.multiraft.node.etcd.forward.CallForwarder;
 import io.multiraft.node.etcd.transport.CallHeaders;
 import io.multiraft.node.etcd.transport.ConnectionOrigin;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.kv.AuthChecks;
 import io.multiraft.node.kv.AuthState;
 import io.multiraft.node.kv.ClientId;
@@ -51,12 +52,12 @@ record Caller(
     if (!(origin.identity() instanceof Identity.Node)) {
       return new Caller(token, now, origin::certifiedUser, CallForwarder.clientOf(origin));
     }
-    byte[] forwarded = headers.get(CallForwarder.CERTIFIED_USER);
+    byte[] forwarded = headers.get(ForwardHeaders.CERTIFIED_USER);
     return new Caller(
         token,
         now,
         () -> Optional.ofNullable(forwarded).map(name -> new String(name, StandardCharsets.UTF_8)),
-        Optional.ofNullable(headers.get(CallForwarder.CLIENT)).map(ClientId::parse));
+        Optional.ofNullable(headers.get(ForwardHeaders.CLIENT)).map(ClientId::parse));
   }
 
   /** Returns the caller of the current call. */

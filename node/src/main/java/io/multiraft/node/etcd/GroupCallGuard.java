@@ -11,7 +11,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
-import io.multiraft.node.etcd.forward.CallForwarder;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.port.tls.GroupCertificate;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.port.tls.PeerTls;
@@ -73,7 +73,7 @@ final class GroupCallGuard implements ServerInterceptor {
       return Optional.of(client.certificate());
     }
     return identity instanceof Identity.Node
-        ? Optional.ofNullable(headers.get(CallForwarder.CERTIFICATE)).map(GroupCertificate::parse)
+        ? Optional.ofNullable(headers.get(ForwardHeaders.CERTIFICATE)).map(GroupCertificate::parse)
         : Optional.empty();
   }
 
@@ -84,7 +84,7 @@ final class GroupCallGuard implements ServerInterceptor {
   private static boolean isUserOnly(Metadata headers) {
     Identity identity = CallContext.ORIGIN.get().identity();
     return identity instanceof Identity.Stranger
-        || (identity instanceof Identity.Node && headers.containsKey(CallForwarder.USER_ONLY));
+        || (identity instanceof Identity.Node && headers.containsKey(ForwardHeaders.USER_ONLY));
   }
 
   private boolean isAccepted(Optional<GroupCertificate> certificate, String groupUid) {

@@ -18,6 +18,12 @@ final class GroupNotHereException extends StatusException {
     this.group = group;
   }
 
+  /** Thrown for each forwarded call, where a stack trace would be the largest cost. */
+  @Override
+  public synchronized Throwable fillInStackTrace() {
+    return this;
+  }
+
   String group() {
     return group;
   }

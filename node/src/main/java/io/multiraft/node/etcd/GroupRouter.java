@@ -17,6 +17,7 @@ import io.multiraft.node.etcd.forward.CallForwarder;
 import io.multiraft.node.etcd.transport.CallHeaders;
 import io.multiraft.node.etcd.transport.ConnectionOrigin;
 import io.multiraft.node.etcd.transport.ConnectionRegistry;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.port.tls.Identity;
 import java.util.Optional;
@@ -75,12 +76,12 @@ public final class GroupRouter implements ServerInterceptor {
       return next.startCall(call, headers);
     }
     Attributes connection = call.getAttributes();
-    Optional<String> forwardedFor = Optional.ofNullable(headers.get(CallForwarder.FORWARDED));
+    Optional<String> forwardedFor = Optional.ofNullable(headers.get(ForwardHeaders.FORWARDED));
     try {
       ConnectionOrigin origin = authenticate(connection, forwardedFor.isPresent());
       Optional<String> own =
           forwardedFor.isPresent()
-              ? forwardedFor.filter(group -> !group.equals(CallForwarder.ANY_GROUP))
+              ? forwardedFor.filter(group -> !group.equals(ForwardHeaders.ANY_GROUP))
               : boundGroup(origin);
       Optional<String> metadata = Optional.ofNullable(headers.get(CallHeaders.GROUP));
       // a client restricted to one group must not learn from host names whether others exist
@@ -135,7 +136,7 @@ public final class GroupRouter implements ServerInterceptor {
       Metadata trailers = new Metadata();
       if (forwardedFor.isPresent()) {
         if (e instanceof GroupNotHereException) {
-          trailers.put(CallForwarder.NOT_HERE, "1");
+          trailers.put(ForwardHeaders.NOT_HERE, "1");
         }
       } else if (GrpcStatus.STOPPED.equals(e.getStatus())) {
         // before the response, so that the client retries on another connection

@@ -8,7 +8,7 @@ import io.grpc.Status;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
-import io.multiraft.node.etcd.forward.CallForwarder;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,7 @@ final class RequestMetrics extends ServerStreamTracer.Factory {
 
   @Override
   public ServerStreamTracer newServerStreamTracer(String name, Metadata headers) {
-    return headers.containsKey(CallForwarder.FORWARDED) ? new ServerStreamTracer() {} : new Call();
+    return headers.containsKey(ForwardHeaders.FORWARDED) ? new ServerStreamTracer() {} : new Call();
   }
 
   /** One request. */

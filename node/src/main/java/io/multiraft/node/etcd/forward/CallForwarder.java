@@ -16,6 +16,7 @@ import io.multiraft.node.etcd.transport.CallHeaders;
 import io.multiraft.node.etcd.transport.ClientChannels;
 import io.multiraft.node.etcd.transport.ConnectionOrigin;
 import io.multiraft.node.etcd.transport.ConnectionRegistry;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.NodeChannels;
 import io.multiraft.node.etcd.transport.TraceHeaders;
 import io.multiraft.node.kv.ClientId;
@@ -36,35 +37,6 @@ import java.util.concurrent.CompletableFuture;
  * only, and never forwards them again.
  */
 public final class CallForwarder implements AutoCloseable {
-  /** Set on calls between nodes: the only group that the client may use, or {@link #ANY_GROUP}. */
-  public static final Metadata.Key<String> FORWARDED =
-      Metadata.Key.of("multiraft-forwarded", Metadata.ASCII_STRING_MARSHALLER);
-
-  public static final String ANY_GROUP = "*";
-
-  /** Set if the client's certificate is for one group: what the certificate contains about it. */
-  public static final Metadata.Key<String> CERTIFICATE =
-      Metadata.Key.of("multiraft-group-certificate", Metadata.ASCII_STRING_MARSHALLER);
-
-  /** Set if the client's certificate is for a client that the group has to know by name. */
-  public static final Metadata.Key<String> CLIENT =
-      Metadata.Key.of("multiraft-client", Metadata.ASCII_STRING_MARSHALLER);
-
-  /** The user whom the client's certificate names, believed from nodes with a certificate only. */
-  public static final Metadata.Key<byte[]> CERTIFIED_USER =
-      Metadata.Key.of("multiraft-user-bin", Metadata.BINARY_BYTE_MARSHALLER);
-
-  /** Set if the client's certificate has no role: it may only act as a user of the group. */
-  public static final Metadata.Key<String> USER_ONLY =
-      Metadata.Key.of("multiraft-user-only", Metadata.ASCII_STRING_MARSHALLER);
-
-  /**
-   * Trailer of a forwarded call that was not executed, since the node has no running member of the
-   * group.
-   */
-  public static final Metadata.Key<String> NOT_HERE =
-      Metadata.Key.of("multiraft-not-here", Metadata.ASCII_STRING_MARSHALLER);
-
   private final NodeAddresses nodes;
   private final NodeChannels channels;
   private final GroupLocator locator;
@@ -106,19 +78,21 @@ public final class CallForwarder implements AutoCloseable {
       Optional<String> own,
       String group,
       Status ifNowhere) {
-    Metadata headers = headers(own.orElse(ANY_GROUP), group);
+    Metadata headers = headers(own.orElse(ForwardHeaders.ANY_GROUP), group);
     ConnectionOrigin origin = call.getAttributes().get(ConnectionRegistry.ORIGIN);
     if (origin.identity() instanceof Identity.GroupClient client) {
-      headers.put(CERTIFICATE, client.certificate().text());
+      headers.put(ForwardHeaders.CERTIFICATE, client.certificate().text());
     } else if (origin.identity() instanceof Identity.Stranger) {
-      headers.put(USER_ONLY, "1");
+      headers.put(ForwardHeaders.USER_ONLY, "1");
     }
-    clientOf(origin).ifPresent(client -> headers.put(CLIENT, client.text()));
+    clientOf(origin).ifPresent(client -> headers.put(ForwardHeaders.CLIENT, client.text()));
     Optional.ofNullable(fromClient.get(CallHeaders.TOKEN))
         .ifPresent(token -> headers.put(CallHeaders.TOKEN, token));
     origin
         .certifiedUser()
-        .ifPresent(name -> headers.put(CERTIFIED_USER, name.getBytes(StandardCharsets.UTF_8)));
+        .ifPresent(
+            name ->
+                headers.put(ForwardHeaders.CERTIFIED_USER, name.getBytes(StandardCharsets.UTF_8)));
     Optional.ofNullable(fromClient.get(CallHeaders.GROUP))
         .ifPresent(
             named -> {
@@ -159,7 +133,7 @@ public final class CallForwarder implements AutoCloseable {
                   ClientInterceptors.intercept(
                           channel,
                           MetadataUtils.newAttachHeadersInterceptor(
-                              headers(ANY_GROUP, Integer.toString(groupId))))
+                              headers(ForwardHeaders.ANY_GROUP, Integer.toString(groupId))))
                       .newCall(method, options),
                   Empty.getDefaultInstance(),
                   new OneAnswer<>(answer));
@@ -189,7 +163,7 @@ public final class CallForwarder implements AutoCloseable {
 
   static Metadata headers(String own, String group) {
     Metadata headers = new Metadata();
-    headers.put(FORWARDED, own);
+    headers.put(ForwardHeaders.FORWARDED, own);
     headers.put(CallHeaders.GROUP, group);
     return headers;
   }

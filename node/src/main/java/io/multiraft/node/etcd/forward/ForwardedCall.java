@@ -11,6 +11,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.multiraft.node.etcd.transport.ClientChannels;
 import io.multiraft.node.etcd.transport.ConnectionRegistry;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.etcd.transport.NodeChannels;
 import io.multiraft.node.etcd.transport.UnreadResponses;
@@ -124,7 +125,10 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     if (ended) {
       return;
     }
-    CallOptions options = CallOptions.DEFAULT.withDeadline(deadline);
+    ResponseExecutor responses =
+        new ResponseExecutor(
+            client.getAttributes().get(ConnectionRegistry.EXECUTOR), this::reserve);
+    CallOptions options = responses.addTo(CallOptions.DEFAULT.withDeadline(deadline));
     Context caller = Context.ROOT.attach(); // onCancel cancels it with the client's call
     try {
       ClientCall<Q, R> call =
@@ -203,6 +207,19 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     unread.release();
   }
 
+  private boolean hasOneResponse() {
+    return client.getMethodDescriptor().getType().serverSendsOneMessage();
+  }
+
+  /** Counts a response before it waits for a worker; ends the call if there is no room for it. */
+  private synchronized boolean reserve(int bytes) {
+    if (!ended && hasOneResponse() && !unread.reserveWrite(bytes)) {
+      closeClient(RESPONSES_UNREAD);
+      node.cancel("the client does not read its responses", null);
+    }
+    return !ended;
+  }
+
   private void closeClient(Status status) {
     if (!ended) {
       ended = true;
@@ -236,14 +253,10 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
         if (ended) {
           return;
         }
-        boolean isOnly = client.getMethodDescriptor().getType().serverSendsOneMessage();
-        if (isOnly && !unread.reserveWrite(((MessageLite) message).getSerializedSize())) {
-          nodeCall.cancel("the client does not read its responses", null);
-          closeClient(RESPONSES_UNREAD);
-          return;
-        }
-        client.sendMessage(message);
-        if (isOnly || client.isReady()) {
+      }
+      client.sendMessage(message); // may take long, and event loops need the lock
+      synchronized (ForwardedCall.this) {
+        if (hasOneResponse() || client.isReady()) {
           nodeCall.request(1);
         } else {
           clientIsFull = true;
@@ -267,7 +280,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       synchronized (ForwardedCall.this) {
         boolean notSent = nodeCall.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) == null;
         boolean notExecuted =
-            trailers.containsKey(CallForwarder.NOT_HERE) || (!status.isOk() && notSent);
+            trailers.containsKey(ForwardHeaders.NOT_HERE) || (!status.isOk() && notSent);
         boolean endedByClient = ended; // frequent, and looks like a lost connection
         if (notExecuted || hasNoMember(status) || (!endedByClient && isConnectionLost(status))) {
           locator.forget(group, address);
@@ -297,7 +310,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     return status.getCode() == Status.Code.DEADLINE_EXCEEDED;
   }
 
-  /** Recognizes nodes of release 0.1.0, which do not send {@link CallForwarder#NOT_HERE}. */
+  /** Recognizes nodes of release 0.1.0, which do not send {@link ForwardHeaders#NOT_HERE}. */
   private static boolean hasNoMember(Status status) {
     String text = status.getDescription();
     return status.getCode() == Status.Code.NOT_FOUND

@@ -9,6 +9,7 @@ import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.etcd.transport.NodeChannels;
 import java.net.InetSocketAddress;
@@ -243,7 +244,7 @@ final class GroupLocator implements AutoCloseable {
                 onAnswer(node, status, trailers);
               }
             },
-            CallForwarder.headers(CallForwarder.ANY_GROUP, group));
+            CallForwarder.headers(ForwardHeaders.ANY_GROUP, group));
         call.request(1);
         call.sendMessage(MemberListRequest.getDefaultInstance());
         call.halfClose();
@@ -262,7 +263,7 @@ final class GroupLocator implements AutoCloseable {
       } else {
         hasAnswered =
             status.getCode() == Status.Code.NOT_FOUND
-                || trailers.containsKey(CallForwarder.NOT_HERE);
+                || trailers.containsKey(ForwardHeaders.NOT_HERE);
       }
       if (hasAnswered) {
         unreachableNodes.remove(node);

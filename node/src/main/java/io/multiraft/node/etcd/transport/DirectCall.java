@@ -105,13 +105,15 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
 
   @Override
   public void close(Status outcome, Metadata trailers) {
-    requireEmpty(trailers);
+    if (outcome.isOk()) {
+      requireEmpty(trailers);
+    }
     R message = outcome.isOk() ? answer : null;
     answer = null;
     try {
       DirectResponse encoded =
           message == null ? null : new DirectResponse(connection, stream, message);
-      connection.write(() -> respond(outcome, encoded));
+      connection.write(() -> respond(outcome, trailers, encoded));
     } catch (RuntimeException | OutOfMemoryError e) { // outside the heap
       fail(e);
     }
@@ -121,7 +123,7 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
   private void fail(Throwable cause) {
     LOG.error("Client request failed", cause);
     Status unknown = Status.UNKNOWN.withDescription("Application error processing RPC");
-    connection.write(() -> respond(unknown, null));
+    connection.write(() -> respond(unknown, new Metadata(), null));
   }
 
   private static void requireEmpty(Metadata metadata) {
@@ -133,7 +135,7 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
   /**
    * @param encoded null if there is no message
    */
-  private void respond(Status outcome, DirectResponse encoded) {
+  private void respond(Status outcome, Metadata trailers, DirectResponse encoded) {
     if (status != null || ended) {
       if (encoded != null) {
         encoded.release();
@@ -143,7 +145,7 @@ final class DirectCall<Q, R extends MessageLite> extends ServerCall<Q, R> {
     status = outcome;
     response = encoded;
     if (encoded == null) {
-      DirectResponse.writeStatus(connection, stream, outcome);
+      DirectResponse.writeStatus(connection, stream, outcome, trailers);
     } else {
       connection.http2().encoder().flowController().addFlowControlled(stream, encoded);
     }

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * A unary method whose small requests take the short way of {@link DirectCalls}. Its handler must
- * not block, and must send no metadata.
+ * not block, and must send no metadata except text trailers with an error.
  *
  * @param isShort whether the handler takes only microseconds to start a request
  * @param handler the service behind all its interceptors

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +47,15 @@ record DirectRequest(
           new Known(CallHeaders.NEEDS_LEADER),
           new Known(CallHeaders.TOKEN));
 
+  private static final List<Known> FROM_NODES =
+      List.of(
+          new Known(ForwardHeaders.FORWARDED),
+          new Known(ForwardHeaders.CERTIFICATE),
+          new Known(ForwardHeaders.CLIENT),
+          new Known(ForwardHeaders.USER_ONLY));
+
+  private static final AsciiString USER = AsciiString.cached(ForwardHeaders.CERTIFIED_USER.name());
+
   /** Returns empty if any header is unknown, repeated or unusual. */
   static Optional<DirectRequest> of(DirectMethod<?, ?> method, Http2Headers headers) {
     CharSequence timeout = headers.get(TIMEOUT);
@@ -61,17 +71,40 @@ record DirectRequest(
       understood += headers.get(IGNORED.get(i)) == null ? 0 : 1;
     }
     Metadata metadata = new Metadata();
-    for (int i = 0; i < METADATA.size(); i++) {
-      CharSequence value = headers.get(METADATA.get(i).name());
-      if (value != null && isPrintable(value)) {
-        metadata.put(METADATA.get(i).key(), value.toString());
-        understood++;
-      }
+    understood += copy(METADATA, headers, metadata);
+    if (understood < headers.size()) {
+      understood += copy(FROM_NODES, headers, metadata) + copyUser(headers, metadata);
     }
     return understood == headers.size() && isPrintable(headers.authority())
         ? Optional.of(
             new DirectRequest(method, headers.authority().toString(), metadata, timeoutNanos))
         : Optional.empty();
+  }
+
+  /** Returns how many headers were copied. */
+  private static int copy(List<Known> known, Http2Headers headers, Metadata metadata) {
+    int copied = 0;
+    for (int i = 0; i < known.size(); i++) {
+      CharSequence value = headers.get(known.get(i).name());
+      if (value != null && isPrintable(value)) {
+        metadata.put(known.get(i).key(), value.toString());
+        copied++;
+      }
+    }
+    return copied;
+  }
+
+  private static int copyUser(Http2Headers headers, Metadata metadata) {
+    CharSequence value = headers.get(USER);
+    if (value == null) {
+      return 0;
+    }
+    try {
+      metadata.put(ForwardHeaders.CERTIFIED_USER, Base64.getDecoder().decode(value.toString()));
+      return 1;
+    } catch (IllegalArgumentException e) {
+      return 0; // grpc-java decides what it means
+    }
   }
 
   private static boolean isPrintable(CharSequence text) {

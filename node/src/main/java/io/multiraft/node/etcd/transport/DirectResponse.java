@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -192,12 +193,16 @@ final class DirectResponse implements Http2RemoteFlowController.FlowControlled {
   }
 
   /** Writes a response without a message, which gRPC calls trailers-only. */
-  static void writeStatus(DirectConnection connection, Http2Stream stream, Status status) {
+  static void writeStatus(
+      DirectConnection connection, Http2Stream stream, Status status, Metadata trailers) {
     ChannelHandlerContext ctx = connection.context();
     Http2Headers headers =
         new DefaultHttp2Headers().add(HEADERS).addInt(STATUS, status.getCode().value());
     if (status.getDescription() != null) {
       headers.add(MESSAGE, percentEncoded(status.getDescription()));
+    }
+    for (String name : trailers.keys()) {
+      headers.add(name, trailers.getAll(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)));
     }
     connection.http2().encoder().writeHeaders(ctx, stream.id(), headers, 0, true, ctx.newPromise());
   }

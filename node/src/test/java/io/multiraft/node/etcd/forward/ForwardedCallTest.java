@@ -1,5 +1,6 @@
 package io.multiraft.node.etcd.forward;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +22,8 @@ import io.multiraft.node.etcd.EtcdPort;
 import io.multiraft.node.etcd.InMemoryGroup;
 import io.multiraft.node.etcd.transport.ClientChannels;
 import io.multiraft.node.etcd.transport.ConnectionRegistry;
+import io.multiraft.node.etcd.transport.FairExecutor;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.NodeChannels;
 import io.multiraft.node.etcd.transport.UnreadResponses;
 import io.multiraft.node.port.EventLoopGroups;
@@ -30,16 +33,22 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ForwardedCallTest {
   private static final String GROUP = "team-a.default";
+  private static final int LARGE_BYTES = 100_000;
 
   private final EventLoopGroup loops = EventLoopGroups.start(1, new DefaultThreadFactory("test"));
   private final NodeChannels channels = new NodeChannels(loops);
@@ -54,11 +63,16 @@ class ForwardedCallTest {
     private final Attributes attributes;
     private final CompletableFuture<Status> closed = new CompletableFuture<>();
 
+    private final BlockingQueue<Runnable> workers = new LinkedBlockingQueue<>();
+    private final UnreadResponses unread = new UnreadResponses(Runnable::run);
+    private volatile Consumer<PutResponse> onResponse = response -> {};
+
     ClientPut(ClientChannels links) {
       attributes =
           Attributes.newBuilder()
               .set(ConnectionRegistry.CLIENT_CHANNELS, links)
-              .set(ConnectionRegistry.UNREAD_RESPONSES, new UnreadResponses(Runnable::run))
+              .set(ConnectionRegistry.UNREAD_RESPONSES, unread)
+              .set(ConnectionRegistry.EXECUTOR, new FairExecutor(workers::add, 1))
               .build();
     }
 
@@ -74,7 +88,7 @@ class ForwardedCallTest {
 
     @Override
     public void sendMessage(PutResponse response) {
-      // nobody reads it
+      onResponse.accept(response);
     }
 
     @Override
@@ -113,22 +127,85 @@ class ForwardedCallTest {
   }
 
   private ForwardedCall<PutRequest, PutResponse> put(GroupLocator locator, ClientPut client) {
+    return put(locator, client, 0);
+  }
+
+  /** The response has the previous value. */
+  private ForwardedCall<PutRequest, PutResponse> put(
+      GroupLocator locator, ClientPut client, int valueBytes) {
     ForwardedCall<PutRequest, PutResponse> call =
         new ForwardedCall<>(
             client,
-            CallForwarder.headers(CallForwarder.ANY_GROUP, GROUP),
+            CallForwarder.headers(ForwardHeaders.ANY_GROUP, GROUP),
             null,
             GROUP,
             locator,
             Status.NOT_FOUND);
     call.start();
-    call.onMessage(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build());
+    call.onMessage(
+        PutRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("key"))
+            .setValue(ByteString.copyFrom(new byte[valueBytes]))
+            .setPrevKv(true)
+            .build());
     call.onHalfClose();
     return call;
   }
 
   private GroupLocator locator(EtcdPort node) {
     return new GroupLocator(NodeAddresses.of(List.of("127.0.0.1:" + node.port())), channels);
+  }
+
+  /** Its small response needs no worker. */
+  private void putLargeValue(GroupLocator locator, ClientChannels links) throws Exception {
+    find(locator);
+    ClientPut client = new ClientPut(links);
+    put(locator, client, LARGE_BYTES);
+    assertThat(client.closed.get(1, TimeUnit.MINUTES).getCode()).isEqualTo(Status.Code.OK);
+  }
+
+  @Test
+  void workerPassesOnLargeResponseWithoutTheLock() throws Exception {
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      putLargeValue(locator, links);
+      ClientPut client = new ClientPut(links);
+      ForwardedCall<PutRequest, PutResponse> call = put(locator, client);
+      List<Object> seen = new ArrayList<>();
+      client.onResponse =
+          response ->
+              Collections.addAll(
+                  seen,
+                  response.getPrevKv().getValue().size(),
+                  Thread.currentThread(),
+                  Thread.holdsLock(call));
+
+      while (!client.closed.isDone()) {
+        requireNonNull(client.workers.poll(1, TimeUnit.MINUTES), "a task for a worker").run();
+      }
+
+      assertThat(seen).containsExactly(LARGE_BYTES, Thread.currentThread(), false);
+      assertThat(client.closed.get().getCode()).isEqualTo(Status.Code.OK);
+    }
+  }
+
+  @Test
+  void responseWithoutRoomDoesNotWaitForWorker() throws Exception {
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      putLargeValue(locator, links);
+      ClientPut client = new ClientPut(links);
+      client.unread.new Call().reserveWrite(UnreadResponses.MAX_WRITE_BYTES);
+
+      put(locator, client);
+
+      assertThat(client.closed.get(1, TimeUnit.MINUTES).getDescription())
+          .contains("too many unread responses");
+      loops.submit(() -> {}).get(1, TimeUnit.MINUTES); // after the response
+      assertThat(client.workers).isEmpty();
+    }
   }
 
   @Test

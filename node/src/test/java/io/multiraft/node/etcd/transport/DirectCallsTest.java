@@ -296,6 +296,29 @@ class DirectCallsTest {
     assertAnswered(1, served, response(10));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void forwardedCallKeepsItsHeadersAndTrailers(boolean direct) throws Exception {
+    Http2Headers headers =
+        put()
+            .add("multiraft-forwarded", "a.b")
+            .add("multiraft-group-certificate", "c")
+            .add("multiraft-client", "d")
+            .add("multiraft-user-only", "1")
+            .add("multiraft-user-bin", "/wE");
+    Served served = start(1, headers, direct);
+    assertThat(served.headers.get(ForwardHeaders.FORWARDED)).isEqualTo("a.b");
+    assertThat(served.headers.get(ForwardHeaders.CERTIFICATE)).isEqualTo("c");
+    assertThat(served.headers.get(ForwardHeaders.CLIENT)).isEqualTo("d");
+    assertThat(served.headers.get(ForwardHeaders.USER_ONLY)).isEqualTo("1");
+    assertThat(served.headers.get(ForwardHeaders.CERTIFIED_USER)).containsExactly(0xff, 1);
+
+    Metadata trailers = new Metadata();
+    trailers.put(ForwardHeaders.NOT_HERE, "1");
+    served.call.close(Status.NOT_FOUND, trailers);
+    assertThat(client.response(1).trailers().get("multiraft-not-here")).hasToString("1");
+  }
+
   /** The middle ones are the last that fits into a frame, and the first that does not. */
   @ParameterizedTest
   @ValueSource(ints = {0, 16_373, 16_374, 50_000})
@@ -366,6 +389,7 @@ class DirectCallsTest {
     return Stream.of(
         with("traceparent", "00-1-2-01"),
         with("grpc-encoding", "identity"),
+        with("multiraft-user-bin", "YQ,Yg"),
         with("content-type", "application/grpc+proto"),
         with("multiraft-group", "größe"),
         named("two tokens", to -> to.call(1, put().add("token", "a").add("token", "b"), MESSAGE)),
