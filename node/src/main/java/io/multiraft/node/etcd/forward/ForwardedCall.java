@@ -7,6 +7,7 @@ import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.multiraft.node.etcd.transport.ClientChannels;
@@ -15,6 +16,7 @@ import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.etcd.transport.NodeChannels;
 import io.multiraft.node.etcd.transport.UnreadResponses;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +62,10 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
 
   private long replayBytes;
   private boolean halfClosed;
-  private boolean ended;
+  private volatile boolean ended;
+
+  /** Of the latest attempt; null before the first. */
+  private ResponseExecutor responses;
 
   /** Whether the next client message must be requested once the node has room. */
   private boolean nodeIsFull;
@@ -125,16 +130,14 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     if (ended) {
       return;
     }
-    ResponseExecutor responses =
+    responses =
         new ResponseExecutor(
             client.getAttributes().get(ConnectionRegistry.EXECUTOR), this::reserve);
     CallOptions options = responses.addTo(CallOptions.DEFAULT.withDeadline(deadline));
     Context caller = Context.ROOT.attach(); // onCancel cancels it with the client's call
     try {
       ClientCall<Q, R> call =
-          channels
-              .channelFor(address, client.getMethodDescriptor())
-              .newCall(client.getMethodDescriptor(), options);
+          channels.channelFor(address, client.getMethodDescriptor()).newCall(method(), options);
       Metadata sent = new Metadata();
       sent.merge(headers);
       node = call;
@@ -148,6 +151,25 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     } finally {
       Context.ROOT.detach(caller);
     }
+  }
+
+  /** grpc-java would parse a response also after the call has ended. */
+  private MethodDescriptor<Q, R> method() {
+    MethodDescriptor<Q, R> method = client.getMethodDescriptor();
+    return method.toBuilder()
+        .setResponseMarshaller(
+            new MethodDescriptor.Marshaller<>() {
+              @Override
+              public InputStream stream(R response) {
+                return method.streamResponse(response);
+              }
+
+              @Override
+              public R parse(InputStream bytes) {
+                return method.parseResponse(ended ? InputStream.nullInputStream() : bytes);
+              }
+            })
+        .build();
   }
 
   @Override
@@ -196,7 +218,9 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
   @Override
   public synchronized void onCancel() {
     ended = true;
-    unread.release();
+    if (responses != null) {
+      responses.execute(unread::release); // behind a response that waits for a worker
+    }
     if (node != null) {
       node.cancel("the client has cancelled the call", null);
     }

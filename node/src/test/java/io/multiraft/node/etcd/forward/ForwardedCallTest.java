@@ -76,6 +76,10 @@ class ForwardedCallTest {
               .build();
     }
 
+    void runTask() throws InterruptedException {
+      requireNonNull(workers.poll(1, TimeUnit.MINUTES), "a task for a worker").run();
+    }
+
     @Override
     public void request(int messages) {
       // the test gives them
@@ -182,7 +186,7 @@ class ForwardedCallTest {
                   Thread.holdsLock(call));
 
       while (!client.closed.isDone()) {
-        requireNonNull(client.workers.poll(1, TimeUnit.MINUTES), "a task for a worker").run();
+        client.runTask();
       }
 
       assertThat(seen).containsExactly(LARGE_BYTES, Thread.currentThread(), false);
@@ -205,6 +209,26 @@ class ForwardedCallTest {
           .contains("too many unread responses");
       loops.submit(() -> {}).get(1, TimeUnit.MINUTES); // after the response
       assertThat(client.workers).isEmpty();
+    }
+  }
+
+  @Test
+  void responseOfCancelledCallCountsUntilWorkerHasDroppedIt() throws Exception {
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      putLargeValue(locator, links);
+      ClientPut client = new ClientPut(links);
+      client.unread.new Call().reserveWrite(UnreadResponses.MAX_WRITE_BYTES - 1);
+      ForwardedCall<PutRequest, PutResponse> call = put(locator, client);
+      await().atMost(60, TimeUnit.SECONDS).until(() -> !client.workers.isEmpty());
+
+      call.onCancel();
+      assertThat(client.unread.new Call().reserveWrite(LARGE_BYTES)).isFalse();
+
+      client.runTask(); // the response
+      client.runTask();
+      assertThat(client.unread.new Call().reserveWrite(LARGE_BYTES)).isTrue();
     }
   }
 
