@@ -97,6 +97,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   @Prefetched(afterSync = true)
   private final Inbox inbox = new Inbox(this);
 
+  /** The node's log then no longer keeps this replica's entries. */
+  private boolean hasDiverged;
+
   /**
    * @param snapshot the newest snapshot; the log continues from it
    * @param onDivergence receives the reason why this replica must stay stopped, even after a
@@ -184,7 +187,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
                   action.run();
                   loop.markDirty(this);
                 }),
-        () -> !lifecycle.hasReleasedLog() && !context.log().isLowOnSpace(),
+        () -> !hasDiverged && !lifecycle.hasReleasedLog() && !context.log().isLowOnSpace(),
         this::compactBySnapshot);
   }
 
@@ -496,6 +499,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
 
   @Override
   public void diverged(String why) {
+    hasDiverged = true;
     failed(why, null);
     onDivergence.accept(this, why);
   }

@@ -95,7 +95,9 @@ public final class ReplicaInspector {
 
   /** The node's log has grown too large because of this member, and no snapshot has helped. */
   public static void unpinSegment(RaftServer member) {
-    group(member).unpinSegment(new PinnedSegment(1, 1, 1, PinnedSegment.Remedy.REWRITE));
+    group(member)
+        .unpinSegment(
+            new PinnedSegment(1, log(member).lastIndex(), 1, PinnedSegment.Remedy.REWRITE));
   }
 
   /** The node's log has grown too large because of this member's entries up to this one. */
