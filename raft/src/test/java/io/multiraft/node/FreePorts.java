@@ -2,7 +2,9 @@ package io.multiraft.node;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -27,7 +29,7 @@ public final class FreePorts {
   private static ServerSocket reserve() {
     for (int first = FIRST; first < END; first += RANGE) {
       try {
-        return listen(first);
+        return new ServerSocket(first, 1, InetAddress.getLoopbackAddress());
       } catch (IOException e) {
         // Another JVM has this range.
       }
@@ -35,15 +37,16 @@ public final class FreePorts {
     throw new IllegalStateException("no range of ports is free from " + FIRST + " on");
   }
 
-  private static ServerSocket listen(int port) throws IOException {
-    return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-  }
-
   /** Returns a free port that was not returned recently. */
   public static int next() {
     for (int tries = 1; tries < RANGE; tries++) {
       int offset = 1 + Math.floorMod(TAKEN.getAndIncrement(), RANGE - 1);
-      try (ServerSocket free = listen(RESERVATION.getLocalPort() + offset)) {
+      // Not a listener: a process that another thread starts now would hold it open for a moment.
+      try (Socket free = new Socket()) {
+        free.setReuseAddress(true);
+        free.bind(
+            new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), RESERVATION.getLocalPort() + offset));
         return free.getLocalPort();
       } catch (IOException e) {
         // In use.

@@ -8,9 +8,12 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
 
 /** One node. All state is guarded by its fleet's lock. */
 public final class FakeNode {
@@ -87,10 +91,32 @@ public final class FakeNode {
       }
       watchers.forEach(watcher -> watcher.add(END));
       watchers.clear();
+      InetSocketAddress address = server.getAddress();
       server.stop(0);
       executor.shutdownNow();
+      awaitReleased(address);
       server = null;
       fleet.settle();
+    }
+  }
+
+  /** A process that another test starts holds a copy of each socket, until it runs its program. */
+  private static void awaitReleased(InetSocketAddress address) {
+    Awaitility.await("the release of " + address)
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofMinutes(1))
+        .dontCatchUncaughtExceptions()
+        .until(() -> !isListening(address));
+  }
+
+  private static boolean isListening(InetSocketAddress address) throws IOException {
+    try (Socket probe = new Socket()) {
+      probe.setReuseAddress(true);
+      probe.bind(address);
+      return false;
+    } catch (BindException e) {
+      return true;
     }
   }
 
