@@ -112,6 +112,7 @@ class MembershipIT {
           .until(() -> cluster.member(other, GROUP).status().highestServerId() == 4);
     }
     cluster.stop(leader);
+    cluster.member(other, GROUP).readBarrier().get(60, TimeUnit.SECONDS); // it knows the new leader
     assertThat(
             new String(
                 cluster.member(other, GROUP).append("x".getBytes(UTF_8)).get(60, TimeUnit.SECONDS),

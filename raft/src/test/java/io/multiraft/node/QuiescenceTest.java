@@ -84,6 +84,7 @@ class QuiescenceTest {
     awaitRest(1, 2, 3);
     cluster.stop(3);
     for (int group = 1; group <= GROUPS; group++) {
+      cluster.member(1, group).readBarrier().get(60, TimeUnit.SECONDS); // it knows the new leader
       append(1, group);
     }
     awaitRest(1, 2);

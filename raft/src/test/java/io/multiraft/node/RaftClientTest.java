@@ -87,6 +87,7 @@ class RaftClientTest {
       get(nodes.server(leader, 1).transferLeadership(OptionalInt.of(leader % 3 + 1)));
     }
     nodes.stop(nodes.awaitLeader(1));
+    assertThat(read(1)).isEqualTo("w0 w1 w2"); // the client has noticed the closed connection
     assertThat(append(1, "after")).isEqualTo(Integer.toString(++writes));
     assertThat(read(1)).isEqualTo("w0 w1 w2 after");
   }

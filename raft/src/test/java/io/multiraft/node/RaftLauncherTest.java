@@ -164,6 +164,9 @@ class RaftLauncherTest {
       nodes.stop(id);
       nodes.start(id);
     }
+    // A write that is forwarded to the former leader may have an unknown outcome; a read is
+    // repeated.
+    assertThat(read(2, 1)).containsExactly("a");
     assertThat(append(2, 1, "b")).isEqualTo("2");
   }
 

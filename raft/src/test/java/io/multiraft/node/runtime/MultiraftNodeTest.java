@@ -129,6 +129,7 @@ class MultiraftNodeTest {
     append(leader, 1, "before");
     int other = leader % 3 + 1;
     cluster.stop(leader);
+    cluster.member(other, 1).readBarrier().get(30, TimeUnit.SECONDS); // it knows the new leader
     assertThat(append(other, 1, "after")).isEqualTo("2");
     cluster.start(leader);
     cluster.awaitLeader(1);
