@@ -6,6 +6,7 @@ import io.multiraft.node.RaftServer;
 import io.multiraft.node.wire.Frame;
 import io.multiraft.node.wire.MessageType;
 import java.io.IOException;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -29,6 +30,19 @@ class LostReadTest {
     CompletableFuture<Void> read = follower.readBarrier();
     nodes.run(3 * ThreeNodes.ELECTION_NANOS, Set.of());
     assertThat(asked).isGreaterThan(1);
+    assertThat(read).isCompleted();
+  }
+
+  @Test
+  void newLeaderIsAskedAtOnce() throws IOException {
+    ThreeNodes nodes = new ThreeNodes();
+    int follower = nodes.leader().status().serverId() % 3 + 1;
+    nodes.dropped = this::isFirstQuestion;
+    CompletableFuture<Void> read = nodes.member(follower).readBarrier();
+    nodes.idle(1);
+    assertThat(read).isNotDone();
+    nodes.leader().transferLeadership(OptionalInt.of(follower % 3 + 1));
+    nodes.idle(4);
     assertThat(read).isCompleted();
   }
 }

@@ -51,7 +51,10 @@ final class ForwardedReadIndex {
    */
   void flush() {
     checkQuorumQuery();
-    if (waiting == 0 || (gathered.isEmpty() && !isForLeader(asked.get(latest)))) {
+    if (waiting > 0 && !asked.isEmpty() && !isForLeader(asked.get(latest))) {
+      failIf(request -> true); // a former leader may never answer
+    }
+    if (waiting == 0 || (gathered.isEmpty() && asked.isEmpty())) {
       return;
     }
     int leader = state.leaderServerId();
@@ -96,13 +99,13 @@ final class ForwardedReadIndex {
 
   /** A leader that is still followed may only be slow, or far away. */
   private long deadlineNanos(Asked request) {
-    int timeouts = isForLeader(request) ? Election.PATIENCE_TIMEOUTS : 1;
-    return request.sentNanos + timeouts * state.config().electionTimeoutNanos();
+
+    return request.sentNanos + Election.PATIENCE_TIMEOUTS * state.config().electionTimeoutNanos();
   }
 
   /**
-   * Handles the response of the server that was asked, even if it no longer leads. The reads of
-   * earlier requests began before this one was sent, so its read index holds for them too.
+   * Handles the response of the server that was asked. The reads of earlier requests began before
+   * this one was sent, so its read index holds for them too.
    */
   void handleResponse(int fromServerId, ReadIndexResponse response) {
     Asked answered = asked.get(response.correlation());
