@@ -10,8 +10,11 @@ import io.multiraft.node.port.shared.IncompleteMessages;
 import io.multiraft.node.port.tls.Identity;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -108,6 +111,21 @@ public final class EtcdPort implements AutoCloseable {
         return groups.stream().filter(group -> group.failed).map(InMemoryGroup::outline).toList();
       }
     };
+  }
+
+  /** Drops all that arrives on open connections from now on, like a machine without power. */
+  public void stopReading() {
+    for (Channel connection : accepted) {
+      ChannelHandler discard =
+          new SimpleChannelInboundHandler<Object>() {
+            @Override
+            protected void channelRead0(ChannelHandlerContext context, Object message) {}
+          };
+      connection
+          .eventLoop()
+          .submit(() -> connection.pipeline().addFirst(discard))
+          .syncUninterruptibly();
+    }
   }
 
   public int port() {

@@ -30,6 +30,7 @@ import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Forwards calls for groups without a member on this node to a node that has one. The node that the
@@ -47,7 +48,11 @@ public final class CallForwarder implements AutoCloseable {
   public CallForwarder(NodeAddresses nodes, EventLoopGroup loops) {
     this.nodes = nodes;
     this.channels = new NodeChannels(loops);
-    this.locator = new GroupLocator(nodes, channels);
+    this.locator =
+        new GroupLocator(
+            nodes,
+            channels,
+            probe -> loops.schedule(probe, NodeProbes.INTERVAL_SECONDS, TimeUnit.SECONDS));
   }
 
   /** Uses TLS for connections to other nodes. */

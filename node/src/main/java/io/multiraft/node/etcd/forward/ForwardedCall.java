@@ -16,6 +16,7 @@ import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.etcd.transport.NodeChannels;
 import io.multiraft.node.etcd.transport.UnreadResponses;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -130,6 +131,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     if (ended) {
       return;
     }
+    locator.onForwarding(address);
     responses =
         new ResponseExecutor(
             client.getAttributes().get(ConnectionRegistry.EXECUTOR), this::reserve);
@@ -350,11 +352,12 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
   private static boolean isConnectionLost(Status status) {
     String text = status.getDescription();
     return status.getCode() == Status.Code.CANCELLED
+        || status.getCause() instanceof IOException // UNKNOWN if it was being written
         || (status.getCode() == Status.Code.UNAVAILABLE
             && (text == null || !text.startsWith("etcdserver: ")));
   }
 
-  private static Status forClient(Status status) {
+  static Status forClient(Status status) {
     if (isConnectionLost(status)) {
       return GrpcStatus.STOPPED;
     }

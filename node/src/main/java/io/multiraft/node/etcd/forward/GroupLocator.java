@@ -2,10 +2,6 @@ package io.multiraft.node.etcd.forward;
 
 import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.MemberListRequest;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -21,13 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds a node with a member of a group by asking all nodes, and caches it until a call fails
- * there. Thread-safe.
+ * Finds a node with a member of a group by asking all nodes, and caches it until a call fails there
+ * or the node is silent. Thread-safe.
  */
 final class GroupLocator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GroupLocator.class);
@@ -41,7 +38,6 @@ final class GroupLocator implements AutoCloseable {
   private static final long NOT_FOUND_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long ADDRESS_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final int ANSWER_SECONDS = 2;
 
   private static final Status TOO_MANY_SEARCHES =
       Status.UNAVAILABLE.withDescription("etcdserver: too many searches for groups on other nodes");
@@ -60,6 +56,7 @@ final class GroupLocator implements AutoCloseable {
 
   private final NodeAddresses nodes;
   private final NodeChannels channels;
+  private final NodeProbes probes;
   private final NameLookups lookups = new NameLookups();
 
   private final Map<InetSocketAddress, ManagedChannel> openChannels = new HashMap<>();
@@ -82,9 +79,13 @@ final class GroupLocator implements AutoCloseable {
   private int activeSearches;
   private boolean closed;
 
-  GroupLocator(NodeAddresses nodes, NodeChannels channels) {
+  /**
+   * @param probeTimer runs a task after {@link NodeProbes#INTERVAL_SECONDS}
+   */
+  GroupLocator(NodeAddresses nodes, NodeChannels channels, Executor probeTimer) {
     this.nodes = nodes;
     this.channels = channels;
+    this.probes = new NodeProbes(probeTimer, this::channel, this::forgetAllAt);
   }
 
   /**
@@ -120,11 +121,18 @@ final class GroupLocator implements AutoCloseable {
   /** Removes a cached location that is outdated or unreachable. */
   synchronized void forget(String group, InetSocketAddress node) {
     Search known = searches.get(group);
-    if (known != null
-        && known.location.getNow(null) instanceof Location.Node at
-        && at.address().equals(node)) {
+    if (known != null && known.hasFound(node)) {
       searches.remove(group);
     }
+  }
+
+  private synchronized void forgetAllAt(InetSocketAddress node) {
+    searches.values().removeIf(search -> search.hasFound(node));
+  }
+
+  /** A call is being sent to this node. */
+  void onForwarding(InetSocketAddress node) {
+    probes.schedule(node);
   }
 
   /** Resolves the nodes' addresses, at most once a second. */
@@ -208,6 +216,10 @@ final class GroupLocator implements AutoCloseable {
       this.group = group;
     }
 
+    boolean hasFound(InetSocketAddress node) {
+      return location.getNow(null) instanceof Location.Node at && at.address().equals(node);
+    }
+
     /** Whether the search failed and must be repeated. */
     boolean isExpired() {
       return location.isDone()
@@ -227,30 +239,12 @@ final class GroupLocator implements AutoCloseable {
 
     /** Uses MemberList, which nodes of every release support. */
     private void ask(InetSocketAddress node) {
-      ManagedChannel channel = channel(node);
-      channel.resetConnectBackoff();
-      CallOptions options =
-          CallOptions.DEFAULT
-              .withWaitForReady()
-              .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
-      Context caller = Context.ROOT.attach();
-      try {
-        ClientCall<MemberListRequest, MemberListResponse> call =
-            channel.newCall(ClusterGrpc.getMemberListMethod(), options);
-        call.start(
-            new ClientCall.Listener<>() {
-              @Override
-              public void onClose(Status status, Metadata trailers) {
-                onAnswer(node, status, trailers);
-              }
-            },
-            CallForwarder.headers(ForwardHeaders.ANY_GROUP, group));
-        call.request(1);
-        call.sendMessage(MemberListRequest.getDefaultInstance());
-        call.halfClose();
-      } finally {
-        Context.ROOT.detach(caller);
-      }
+      probes.ask(
+          node,
+          ClusterGrpc.getMemberListMethod(),
+          MemberListRequest.getDefaultInstance(),
+          CallForwarder.headers(ForwardHeaders.ANY_GROUP, group),
+          (status, trailers) -> onAnswer(node, status, trailers));
     }
 
     private synchronized void onAnswer(InetSocketAddress node, Status status, Metadata trailers) {

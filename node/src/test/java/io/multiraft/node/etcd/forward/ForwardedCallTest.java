@@ -33,6 +33,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -52,6 +53,7 @@ class ForwardedCallTest {
 
   private final EventLoopGroup loops = EventLoopGroups.start(1, new DefaultThreadFactory("test"));
   private final NodeChannels channels = new NodeChannels(loops);
+  private final BlockingQueue<Runnable> probes = new LinkedBlockingQueue<>();
 
   @AfterEach
   void end() {
@@ -157,7 +159,8 @@ class ForwardedCallTest {
   }
 
   private GroupLocator locator(EtcdPort node) {
-    return new GroupLocator(NodeAddresses.of(List.of("127.0.0.1:" + node.port())), channels);
+    return new GroupLocator(
+        NodeAddresses.of(List.of("127.0.0.1:" + node.port())), channels, probes::add);
   }
 
   /** Its small response needs no worker. */
@@ -247,6 +250,29 @@ class ForwardedCallTest {
       loops.submit(() -> {}).get(1, TimeUnit.MINUTES); // after the end of the call
       assertThat(locator.locate(GROUP)).isSameAs(place);
     }
+  }
+
+  @Test
+  void searchesAgainWhenNodeFallsSilent() throws Exception {
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      CompletableFuture<GroupLocator.Location> place = find(locator);
+      put(locator, links);
+      put(locator, links);
+      assertThat(probes).as("one for both calls").hasSize(1);
+      node.stopReading();
+      probes.remove().run();
+      await().atMost(60, TimeUnit.SECONDS).until(() -> locator.locate(GROUP) != place);
+    }
+  }
+
+  /** With UNKNOWN, etcd's clients neither repeat a read nor resume a watch. */
+  @Test
+  void failedWriteToNodeIsUnavailable() {
+    Status failed =
+        Status.UNKNOWN.withDescription("channel closed").withCause(new ClosedChannelException());
+    assertThat(ForwardedCall.forClient(failed).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
   }
 
   /** Nodes of release 0.1.0 return only this status when a member has moved. */

@@ -28,7 +28,7 @@ class GroupLocatorTest {
   }
 
   private GroupLocator locator(String node) {
-    return new GroupLocator(NodeAddresses.of(List.of(node)), new NodeChannels(loops));
+    return new GroupLocator(NodeAddresses.of(List.of(node)), new NodeChannels(loops), probe -> {});
   }
 
   /** Otherwise a concurrent response of another node could cause a deadlock. */

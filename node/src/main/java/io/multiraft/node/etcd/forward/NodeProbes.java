@@ -1,0 +1,93 @@
+package io.multiraft.node.etcd.forward;
+
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Context;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthGrpc;
+import java.net.InetSocketAddress;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Checks that nodes still answer while calls are forwarded to them. A machine that loses power
+ * closes no connection, and gRPC's keepalive needs at least ten seconds to notice. Thread-safe.
+ */
+final class NodeProbes {
+  static final int INTERVAL_SECONDS = 1;
+  private static final int ANSWER_SECONDS = 2;
+
+  private final Executor afterInterval;
+  private final Function<InetSocketAddress, ManagedChannel> channels;
+  private final Consumer<InetSocketAddress> onSilent;
+  private final Set<InetSocketAddress> scheduled = ConcurrentHashMap.newKeySet();
+
+  NodeProbes(
+      Executor afterInterval,
+      Function<InetSocketAddress, ManagedChannel> channels,
+      Consumer<InetSocketAddress> onSilent) {
+    this.afterInterval = afterInterval;
+    this.channels = channels;
+    this.onSilent = onSilent;
+  }
+
+  /** Probes the node soon, once for all calls until then. */
+  void schedule(InetSocketAddress node) {
+    if (scheduled.add(node)) {
+      afterInterval.execute(() -> probe(node));
+    }
+  }
+
+  private void probe(InetSocketAddress node) {
+    scheduled.remove(node);
+    ask(
+        node,
+        HealthGrpc.getCheckMethod(),
+        HealthCheckRequest.getDefaultInstance(),
+        new Metadata(),
+        (status, trailers) -> {
+          if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            onSilent.accept(node);
+          }
+        });
+  }
+
+  /** Makes a call of which only the status matters, with a short deadline. */
+  <Q, R> void ask(
+      InetSocketAddress node,
+      MethodDescriptor<Q, R> method,
+      Q request,
+      Metadata headers,
+      BiConsumer<Status, Metadata> onClose) {
+    ManagedChannel channel = channels.apply(node);
+    channel.resetConnectBackoff();
+    CallOptions options =
+        CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS);
+    Context caller = Context.ROOT.attach();
+    try {
+      ClientCall<Q, R> call = channel.newCall(method, options);
+      call.start(
+          new ClientCall.Listener<>() {
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+              onClose.accept(status, trailers);
+            }
+          },
+          headers);
+      call.request(1);
+      call.sendMessage(request);
+      call.halfClose();
+    } finally {
+      Context.ROOT.detach(caller);
+    }
+  }
+}
