@@ -49,6 +49,29 @@ class HandoverTest {
     assertThat(nodes.leader().status().term()).isEqualTo(before.term() + 1);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void skipsFollowerThatHasJustEnded(int follower) {
+    nodes.idle(10);
+    nodes.nodes.remove((before.serverId() - 1 + follower) % 3 + 1).kill();
+    nodes.idle(1);
+    assertThat(handOver(List.of(before.serverId()))).isTrue();
+    assertThat(nodes.leader().status().serverId()).isNotEqualTo(before.serverId());
+  }
+
+  @Test
+  void waitsUntilTheSuccessorLeads() {
+    nodes.dropped =
+        frame ->
+            frame.type() == MessageType.REQUEST_VOTE_RESPONSE
+                || frame.type() == MessageType.BATCH_RESPONSE;
+    Handover handover = nodes.nodes.get(before.serverId()).groups().beginHandover();
+    handover.transferLeaderships();
+    nodes.idle(3);
+    assertThat(handover.leaderships()).isZero();
+    assertThat(handover.transferLeaderships()).isTrue();
+  }
+
   @Test
   void triesAgainWhenSilentFollowersAnswer() {
     nodes.dropped = frame -> frame.type() == MessageType.APPEND_ENTRIES_RESPONSE;

@@ -57,7 +57,7 @@ public final class Handover {
   /**
    * Starts or continues the transfers, except those that were refused.
    *
-   * @return whether there are any
+   * @return whether there are any, or a successor does not lead yet
    */
   public boolean transferLeaderships() {
     List<Replica> led =
@@ -65,7 +65,7 @@ public final class Handover {
     synchronized (this) {
       long now = loop.nanoTime();
       inFlight.values().removeIf(started -> now - started >= retryNanos);
-      boolean any = false;
+      boolean any = !inFlight.isEmpty(); // until it leads, a successor may need this node's vote
       for (Replica group : led) {
         if (needsTransfer(group.server().outline())) {
           any = true;

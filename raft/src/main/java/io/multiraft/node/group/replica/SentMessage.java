@@ -74,6 +74,12 @@ class SentMessage<R extends RaftMessage.Request> extends GroupAction implements 
             core.appendUndelivered(toServerId, append.correlation());
             return false;
           });
+    } else if (request instanceof RaftMessage.TimeoutNowRequest) {
+      executor.handleResponse(
+          () -> {
+            core.timeoutNowUndelivered(request.correlation(), executor.nanoTime());
+            return true;
+          });
     }
   }
 }

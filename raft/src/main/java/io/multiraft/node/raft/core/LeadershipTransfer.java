@@ -18,10 +18,10 @@ final class LeadershipTransfer {
   private final Replication replication;
   private PendingTransfer transfer;
 
-  /** Whether any follower may take over, and those that have refused since {@link #begin}. */
+  /** Whether any follower may take over, and those that were asked in vain since {@link #begin}. */
   private boolean toAnyFollower;
 
-  private Set<Integer> refused = Set.of();
+  private Set<Integer> asked = Set.of();
   private boolean refusedByAll;
   private boolean steppingDown;
   private boolean hasSentTimeoutNow;
@@ -49,7 +49,7 @@ final class LeadershipTransfer {
       return false; // a pending transfer goes on as it began
     }
     toAnyFollower = targetServerId == 0;
-    refused = Set.of();
+    asked = Set.of();
     return true;
   }
 
@@ -96,14 +96,24 @@ final class LeadershipTransfer {
 
   /** The target refused to take over. Tries the next follower, if any may take over. */
   void targetRefused(long correlation) {
-    if (transfer == null || !transfer.isTimeoutNow(correlation)) {
-      return;
+    if (transfer != null && transfer.isTimeoutNow(correlation) && !tryNextFollower()) {
+      transfer = null;
+      refusedByAll = true;
     }
-    Set<Integer> all = new HashSet<>(refused);
+  }
+
+  /** The target was not reached. Tries the next follower, or else waits for this one. */
+  void undelivered(long correlation) {
+    if (transfer != null && transfer.isTimeoutNow(correlation) && !tryNextFollower()) {
+      transfer.timeoutNowUndelivered();
+    }
+  }
+
+  private boolean tryNextFollower() {
+    Set<Integer> all = new HashSet<>(asked);
     all.add(transfer.targetServerId());
-    refused = all;
-    transfer = null;
-    refusedByAll = !toAnyFollower || !transferTo(bestFollowerExcept(refused));
+    asked = all;
+    return toAnyFollower && transferTo(bestFollowerExcept(asked));
   }
 
   /** Whether the last transfer has ended because all that were asked have refused. */
@@ -152,7 +162,7 @@ final class LeadershipTransfer {
   /** Tells the target to take over once it has the whole log. */
   void flush() {
     if (transfer != null
-        && !transfer.isTimeoutNowSent()
+        && transfer.isTimeoutNowDue(replication.ackedCorrelation(transfer.targetServerId()))
         && replication.matchIndex(transfer.targetServerId()) == state.log().lastIndex()) {
       long correlation = state.outbox().takeCorrelation();
       state.send(

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record LoadedEntries(long firstIndex, long maxBytes, List<LogEntry> entries) {
   /** False if the first entry alone is larger than the room that its read took. */
-  boolean fitTheirRoom() {
+  boolean fitsReservation() {
     return entries.get(0).payload().length <= maxBytes;
   }
 

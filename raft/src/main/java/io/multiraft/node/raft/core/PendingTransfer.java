@@ -9,6 +9,7 @@ final class PendingTransfer {
   private final long deadlineNanos;
   private boolean timeoutNowSent;
   private long timeoutNowCorrelation;
+  private boolean undelivered;
 
   PendingTransfer(int targetServerId, long deadlineNanos) {
     this.targetServerId = targetServerId;
@@ -32,6 +33,21 @@ final class PendingTransfer {
   void timeoutNowSent(long correlation) {
     timeoutNowSent = true;
     timeoutNowCorrelation = correlation;
+  }
+
+  void timeoutNowUndelivered() {
+    timeoutNowSent = false;
+    undelivered = true;
+  }
+
+  /**
+   * Whether to tell the target now. One that could not be reached must answer a later request
+   * first.
+   *
+   * @param ackedCorrelation of the latest request that it has answered
+   */
+  boolean isTimeoutNowDue(long ackedCorrelation) {
+    return !timeoutNowSent && (!undelivered || ackedCorrelation > timeoutNowCorrelation);
   }
 
   /** Whether the request with this correlation told the target to take over. */

@@ -326,6 +326,14 @@ public final class RaftCore {
     }
   }
 
+  /** Reports that a TimeoutNow was not sent, or was refused before it reached the member. */
+  public void timeoutNowUndelivered(long correlation, long nowNanos) {
+    state.advanceTime(nowNanos);
+    if (isLeader()) {
+      raft.leadership().transfer().undelivered(correlation);
+    }
+  }
+
   /**
    * Reports that the Ready with this sequence and all earlier ones are durable. Not needed for
    * Readys with nothing to persist.

@@ -361,7 +361,7 @@ final class Replication {
       boolean isLoaded =
           loaded != null
               && loaded.contains(peer.nextIndex())
-              && (loaded.fitTheirRoom() || takesEntries(peer, catchUpBytes));
+              && (loaded.fitsReservation() || takesEntries(peer, catchUpBytes));
       AppendRequest next =
           isLoaded
               ? request(
@@ -503,6 +503,11 @@ final class Replication {
         : peer(serverId).matchIndex();
   }
 
+  /** Returns the correlation of the latest request that this member has answered. */
+  long ackedCorrelation(int serverId) {
+    return serverId == state.selfServerId() ? Long.MAX_VALUE : peer(serverId).ackedCorrelation();
+  }
+
   /** See {@link CatchUp#lacksAtMost}. */
   boolean lacksAtMost(int serverId, long maxBytes) {
     return CatchUp.lacksAtMost(state, peer(serverId), maxBytes);
@@ -524,11 +529,7 @@ final class Replication {
 
   /** Returns the highest correlation such that a majority answered that request or a later one. */
   long quorumAckedCorrelation() {
-    return state
-        .membership()
-        .reachedByQuorum(
-            voter ->
-                voter == state.selfServerId() ? Long.MAX_VALUE : peer(voter).ackedCorrelation());
+    return state.membership().reachedByQuorum(this::ackedCorrelation);
   }
 
   /** Returns when the latest request was sent such that a majority answered it or a later one. */

@@ -71,6 +71,24 @@ class LeadershipTransferTranscriptTest {
   }
 
   @Test
+  void asksUnreachableTargetAgainOnceItAnswers() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.fresh();
+    s.transfer(1, 2);
+    s.failTakeovers();
+    s.expect(
+        """
+        1 transfers to 2: true
+        1 -> 2 take over, term 1
+        1 -> 2 lost
+        """);
+    s.heartbeat(1);
+    s.deliverAll();
+    assertThat(s.core(2).role()).isEqualTo(Role.LEADER);
+  }
+
+  @Test
   void impossibleRequestDoesNotChangePendingTransfer() {
     Scenario s = Scenario.of(3);
     s.elect(1);

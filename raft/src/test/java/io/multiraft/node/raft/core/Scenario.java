@@ -236,6 +236,17 @@ final class Scenario {
     }
   }
 
+  /** The leader learns that its requests to take over were not sent. */
+  void failTakeovers() {
+    for (InFlight lost : List.copyOf(network)) {
+      if (lost.message instanceof RaftMessage.TimeoutNowRequest request) {
+        network.remove(lost);
+        lose(lost);
+        with(lost.from, core -> core.timeoutNowUndelivered(request.correlation(), nowNanos));
+      }
+    }
+  }
+
   /** Loses all that is on its way now, and nobody is told. */
   void loseUnnoticed() {
     network.clear();

@@ -350,6 +350,8 @@ final class SimRuntime implements SimNetwork.Ends {
         && !append.entries().isEmpty()
         && append.correlation() % 2 == 0) { // half of them
       with(member, life, core -> core.appendUndelivered(to, append.correlation()));
+    } else if (message instanceof RaftMessage.TimeoutNowRequest request) {
+      with(member, life, core -> core.timeoutNowUndelivered(request.correlation(), now(member)));
     } else {
       with(member, life, core -> core.connectionLost(to, now(member)));
     }
