@@ -8,6 +8,15 @@ import io.multiraft.node.client.ClientConfig;
 import io.multiraft.node.client.RaftClient;
 import io.multiraft.node.client.RaftClientException;
 import io.multiraft.node.client.RaftClientException.Kind;
+import io.multiraft.node.wire.Frame;
+import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.GoAwayFrame;
+import io.multiraft.node.wire.Hello;
+import io.multiraft.node.wire.RaftFrameEncoder;
+import io.multiraft.node.wire.RequestFrame;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +99,23 @@ class RaftClientTest {
     assertThat(read(1)).isEqualTo("w0 w1 w2"); // the client has noticed the closed connection
     assertThat(append(1, "after")).isEqualTo(Integer.toString(++writes));
     assertThat(read(1)).isEqualTo("w0 w1 w2 after");
+  }
+
+  @Test
+  void stoppingNodeSendsGoAway() throws Exception {
+    try (Socket socket = new Socket("127.0.0.1", nodes.get(1).address().getPort())) {
+      socket.setSoTimeout(60_000);
+      socket
+          .getOutputStream()
+          .write(bytes(RequestFrame.hello(Hello.ofClient(FrameLimits.DEFAULT))));
+      assertThat(socket.getInputStream().read()).as("the hello is answered").isNotNegative();
+      nodes.stop(1); // although this client does not leave
+      assertThat(socket.getInputStream().readAllBytes()).endsWith(bytes(GoAwayFrame.of(0)));
+    }
+  }
+
+  private static byte[] bytes(Frame frame) {
+    return ByteBufUtil.getBytes(RaftFrameEncoder.encode(UnpooledByteBufAllocator.DEFAULT, frame));
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.port.tls.PeerTls;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.RaftFrameDecoder;
 import io.multiraft.node.wire.RaftFrameEncoder;
@@ -22,12 +23,13 @@ import io.netty.util.collection.LongObjectMap;
 import io.netty.util.concurrent.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +76,7 @@ final class NodeConnection {
   private final Optional<PeerTls> tls;
   private final FrameLimits limits;
   private final LongObjectMap<Call> sent = new LongObjectHashMap<>();
-  private final Queue<Call> waiting = new ArrayDeque<>();
+  private final Deque<Call> waiting = new ArrayDeque<>();
 
   private State state = State.DISCONNECTED;
   private Channel channel;
@@ -268,6 +270,15 @@ final class NodeConnection {
     writeWaiting();
   }
 
+  /** Requests that the node has not handled count as unsent, and keep their order. */
+  private void onGoAway(long lastHandledId) {
+    new TreeMap<>(sent)
+        .tailMap(lastHandledId, false)
+        .descendingKeySet()
+        .forEach(requestId -> waiting.addFirst(sent.remove(requestId)));
+    disconnected("the node is shutting down");
+  }
+
   private void disconnected(String reason) {
     if (state == State.CLOSED) {
       return;
@@ -388,6 +399,11 @@ final class NodeConnection {
       asked = false;
       if (state == State.HELLO) {
         onHello(response);
+        return;
+      }
+      if (GoAwayFrame.matches(response)) {
+        onGoAway(GoAwayFrame.lastRequestId(response));
+        context.close();
         return;
       }
       highestAnsweredId = Math.max(highestAnsweredId, response.requestId());

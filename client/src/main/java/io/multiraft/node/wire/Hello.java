@@ -63,6 +63,9 @@ public record Hello(
    */
   public static final long CAPABILITY_CLIENTS = 1 << 5;
 
+  /** Closes a connection on which it receives a {@link GoAwayFrame}. */
+  public static final long CAPABILITY_GO_AWAY = 1 << 10;
+
   /** All capabilities of this version. */
   public static final long CAPABILITIES =
       CAPABILITY_GROUPS
@@ -72,7 +75,8 @@ public record Hello(
           | CAPABILITY_QUIESCENCE
           | CAPABILITY_CLIENTS
           | CAPABILITY_BOOTS
-          | CAPABILITY_STATE_HASHES;
+          | CAPABILITY_STATE_HASHES
+          | CAPABILITY_GO_AWAY;
 
   /** The format that this version writes. */
   public static final int CURRENT_VERSION = 1;
@@ -125,7 +129,7 @@ public record Hello(
   public static Hello ofClient(FrameLimits limits) {
     return new Hello(
         CURRENT_VERSION,
-        CAPABILITY_GROUPS | CAPABILITY_REQUEST_IDS | CAPABILITY_CLIENTS,
+        CAPABILITY_GROUPS | CAPABILITY_REQUEST_IDS | CAPABILITY_CLIENTS | CAPABILITY_GO_AWAY,
         CLIENT_NODE_ID,
         new UUID(0, 0),
         0,

@@ -11,6 +11,7 @@ import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.GroupInfo;
 import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.MessageType;
@@ -180,6 +181,19 @@ class RaftClientOutcomeTest {
     leader = request -> code(request, ResultCode.OK);
     assertThat(append("another").get(60, TimeUnit.SECONDS)).isEmpty();
     assertThat(writes).as("each write is sent once").hasValue(2);
+  }
+
+  @Test
+  void retriesOnlyWritesThatStoppingNodeHasNotHandled() throws Exception {
+    leader = request -> GoAwayFrame.of(request.requestId());
+    assertFails(append("handled"), Kind.UNKNOWN_OUTCOME);
+    leader =
+        request ->
+            writes.get() == 2
+                ? GoAwayFrame.of(request.requestId() - 1)
+                : code(request, ResultCode.OK);
+    assertThat(append("dropped").get(60, TimeUnit.SECONDS)).isEmpty();
+    assertThat(writes).hasValue(3);
   }
 
   @Test

@@ -50,6 +50,7 @@ public final class MultiraftNode {
   private static final Logger LOG = LoggerFactory.getLogger(MultiraftNode.class);
   private static final int EXIT_FATAL = 70;
   private static final long TRANSFER_POLL_MILLIS = 50;
+  private static final long MAX_DRAIN_MILLIS = 1_000;
 
   /** Disk space that snapshots leave free for the log. */
   private static final long SNAPSHOT_RESERVE_BYTES = 64L << 20;
@@ -79,6 +80,9 @@ public final class MultiraftNode {
   private SharedPort port;
   private NodeRef self;
   private boolean stopped;
+
+  /** For each step of draining the port; 0 if a start has failed, or a shutdown has no time. */
+  private long drainMillis;
 
   private MultiraftNode(
       NodeConfig config,
@@ -280,6 +284,9 @@ public final class MultiraftNode {
 
   private void closePort() {
     if (port != null) {
+      if (drainMillis > 0) {
+        port.drain(drainMillis);
+      }
       port.close();
     }
   }
@@ -348,6 +355,7 @@ public final class MultiraftNode {
     LOG.info("Shutting down");
     probes.shuttingDown();
     transferLeaderships(timeoutMillis / 2);
+    drainMillis = Math.min(MAX_DRAIN_MILLIS, timeoutMillis / 8);
     closeAll();
     LOG.info("Stopped");
   }

@@ -22,6 +22,7 @@ import io.multiraft.node.port.PeerMeta;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.TrustedProxies;
 import io.multiraft.node.port.shared.ConnectionAttributes;
+import io.multiraft.node.port.shared.ConnectionDrain;
 import io.multiraft.node.port.shared.PortMetrics;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.raft.Boot;
@@ -42,6 +43,7 @@ import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,6 +118,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   private static final class NodeProcess {
     private final SimulatedLoop.Turns turns = new SimulatedLoop.Turns();
     private final Set<Waiter> waiters = new LinkedHashSet<>();
+    private final List<Channel> accepted = new ArrayList<>();
     private List<SimulatedLoop> loops;
     private SimulatedDrive drive;
     private SimulatedWorkers workers;
@@ -414,15 +417,23 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     List.copyOf(ended.waiters).forEach(Waiter::processGone);
   }
 
-  /** Stops as on SIGTERM: hands leaderships over, and refuses those of others meanwhile. */
+  /** Stops as on SIGTERM, but gives each step a fixed time, in which it may not finish. */
   void stopCleanly() {
     NodeProcess stopping = process;
     stopping.host.manager().beginHandover().transferLeaderships();
+    long third = ELECTION_TIMEOUT_MILLIS * World.MILLI / 3;
+    afterInThisProcess(third, () -> ConnectionDrain.finishCommands(stopping.accepted));
+    afterInThisProcess(2 * third, () -> ConnectionDrain.goAway(stopping.accepted));
+    afterInThisProcess(3 * third, () -> stop(stopping));
+  }
+
+  private void afterInThisProcess(long nanos, Runnable step) {
+    NodeProcess current = process;
     world.after(
-        ELECTION_TIMEOUT_MILLIS * World.MILLI,
+        nanos,
         () -> {
-          if (process == stopping) {
-            stop(stopping);
+          if (process == current) {
+            step.run();
           }
         });
   }
@@ -680,6 +691,8 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
       protected void initChannel(Channel channel) {
         channel.attr(ConnectionAttributes.IDENTITY).set(new Identity.PlainText(true));
         accepting.host.peering().install(channel.pipeline());
+        accepting.accepted.add(channel);
+        channel.closeFuture().addListener(closed -> accepting.accepted.remove(channel));
       }
     };
   }

@@ -245,6 +245,7 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
     long now = now();
     observeBoot(ref, heartbeat.bootNumber());
     node.onHeartbeat(heartbeat.bootNumber(), now);
+    peers.connectNow(node.endpoint());
     PeerLiveness.Digest claimed =
         new PeerLiveness.Digest(heartbeat.restingSum(), heartbeat.restingGroups());
     boolean checkIsDue;

@@ -3,6 +3,7 @@ package io.multiraft.node.port.shared;
 import io.multiraft.node.port.PeerMeta;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.raft.NodeRef;
+import io.multiraft.node.raft.Role;
 import io.multiraft.node.wire.Flags;
 import io.multiraft.node.wire.FrameException;
 import io.multiraft.node.wire.FrameLimits;
@@ -49,6 +50,7 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   private final Deque<Slot> inOrder = new ArrayDeque<>();
   private ChannelHandlerContext context;
   private ResponseWriter<Slot> answers;
+  private ConnectionDrain drain;
   private RaftCaller caller;
   private boolean isClient;
   private int unanswered;
@@ -79,7 +81,9 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext added) {
     context = added;
+
     answers = new ResponseWriter<>(added.channel(), Slot::answered);
+    drain = ConnectionDrain.install(added.channel(), answers);
     caller = new RaftCaller(Optional.empty(), String.valueOf(added.channel().remoteAddress()));
   }
 
@@ -89,11 +93,14 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
       return; // received together with the frame that closed the connection
     }
     RequestFrame request = (RequestFrame) message;
+    if (!drain.tryAccept(request)) {
+      return;
+    }
     if (decoder.truncatedBodyBytes() > 0 && !warnedTruncated) {
       warnedTruncated = true;
       warnTruncated(request);
     }
-    Slot slot = new Slot(request.hasRequestId());
+    Slot slot = new Slot(request);
     unanswered++;
     if (!slot.anyOrder) {
       inOrder.add(slot);
@@ -109,6 +116,10 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
       close("raft-not-allowed", request + " is not allowed here");
     } else if (isClient && !peering.clients().allow(identity, request)) {
       slot.respond(ResponseFrame.refusal(request, ResultCode.FORBIDDEN));
+    } else if (drain.refuses(request)) {
+      slot.respond(
+          ResponseFrame.to(request, 0, 0, 0, false)
+              .withOutcome(Role.NO_LEADER, ResultCode.NOT_LEADER, new byte[0]));
     } else {
       warnMissingMeta(request);
       peering
@@ -240,6 +251,9 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
 
   private void applyHello(Hello hello) {
     decoder.markPeerCapable();
+    if (hello.can(Hello.CAPABILITY_GO_AWAY)) {
+      drain.enableGoAway();
+    }
     encoder.limitBodyBytes(Math.min(peering.maxOutgoingBodyBytes(), hello.maxBodyBytes()));
   }
 
@@ -297,10 +311,12 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   /** Holds the response to one request until it may be sent. */
   private final class Slot extends MpscQueue.Node<Slot> implements Responder {
     final boolean anyOrder;
+    final boolean isCommand;
     volatile ResponseFrame answer;
 
-    Slot(boolean anyOrder) {
-      this.anyOrder = anyOrder;
+    Slot(RequestFrame request) {
+      anyOrder = request.hasRequestId();
+      isCommand = request.type() == MessageType.CLIENT_REQUEST;
     }
 
     @Override
@@ -323,6 +339,9 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
 
     private void write(Slot slot) {
       unanswered--;
+      if (slot.isCommand) {
+        drain.commandAnswered();
+      }
       if (isUnknownTo(slot.answer)) {
         close("no-answer", "NuRaft has no response for an unknown member");
         return;

@@ -4,6 +4,7 @@ import io.multiraft.node.port.EventLoopGroups;
 import io.multiraft.node.port.NodeTransport;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.raft.NodeRef;
+import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.RaftFrameDecoder;
 import io.multiraft.node.wire.RequestFrame;
@@ -371,6 +372,21 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
         });
   }
 
+  /**
+   * The peer is alive: connects without waiting for the backoff, unless that only repeats a
+   * handshake. Any thread.
+   */
+  void connectNow() {
+    if (peer.isEmpty()) {
+      loop.execute(
+          () -> {
+            if (state == State.DISCONNECTED && !dialer.hasReachedPeer()) {
+              connect();
+            }
+          });
+    }
+  }
+
   /** Returns the connected node; empty for a NuRaft server and while disconnected. Any thread. */
   Optional<NodeRef> peer() {
     return peer;
@@ -451,6 +467,12 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
       }
       if (peerHello == null && !peering.acceptsMeta(false, response.meta())) {
         dialer.refuse(channel, "peer-meta", "the application rejected the metadata of a response");
+        return;
+      }
+      if (GoAwayFrame.matches(response)) {
+        sent.failAfter(GoAwayFrame.lastRequestId(response));
+        disconnected("it is shutting down");
+        context.close();
         return;
       }
       sent.answered(response);

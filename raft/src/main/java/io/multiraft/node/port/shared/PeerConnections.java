@@ -69,6 +69,11 @@ public final class PeerConnections implements AutoCloseable {
     connection(endpoint).connectEarly();
   }
 
+  /** A peer has shown that it is alive: connects at once if it was unreachable. */
+  public void connectNow(String endpoint) {
+    connection(endpoint).connectNow();
+  }
+
   /** Returns the node that is connected at this endpoint, if any. */
   public Optional<NodeRef> nodeAt(String endpoint) {
     OutgoingRaftConnection connection = byEndpoint.get(endpoint);

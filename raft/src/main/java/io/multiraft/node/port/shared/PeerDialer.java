@@ -47,6 +47,7 @@ final class PeerDialer {
   private final EventLoop loop;
   private final Supplier<ChannelHandler> receiver;
   private final Outcome outcome;
+  private boolean reachedPeer;
 
   /**
    * @param receiver creates the handler of each connection's responses
@@ -95,6 +96,7 @@ final class PeerDialer {
             });
     connecting.addListener(
         done -> {
+          reachedPeer = done.isSuccess();
           if (done.isSuccess()) {
             verify(connecting.getNow(), decoder);
           } else if (isRefusal(done.cause())) {
@@ -103,6 +105,11 @@ final class PeerDialer {
             outcome.disconnected(String.valueOf(done.cause().getMessage()));
           }
         });
+  }
+
+  /** Whether the last attempt got a TCP connection, even if a handshake failed on it. */
+  boolean hasReachedPeer() {
+    return reachedPeer;
   }
 
   private static boolean isRefusal(Throwable cause) {

@@ -19,7 +19,7 @@ public interface PeerResponse {
   /**
    * Called if there will be no response.
    *
-   * @param surelyNotSent true if the peer cannot have received the request
+   * @param surelyNotSent true if the peer cannot have handled the request
    */
   void onFailure(boolean surelyNotSent);
 }

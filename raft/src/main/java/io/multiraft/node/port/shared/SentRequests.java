@@ -122,6 +122,14 @@ final class SentRequests {
     old.forEach(requestId -> byRequestId.remove(requestId).response().onFailure(false));
   }
 
+  /** Fails the requests with higher ids, which the peer has not handled. */
+  void failAfter(long lastHandledId) {
+    new TreeMap<>(byRequestId)
+        .tailMap(lastHandledId, false)
+        .keySet()
+        .forEach(requestId -> byRequestId.remove(requestId).response().onFailure(true));
+  }
+
   /** Fails all requests because the connection closed. */
   void fail() {
     List<Outbound> lost = new ArrayList<>(new TreeMap<>(byRequestId).values());

@@ -12,13 +12,20 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The listener of a node for all protocols. {@link ProtocolDetector} detects the protocol of each
  * connection.
  */
 public final class SharedPort implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SharedPort.class);
   private static final int BACKLOG = 1_024;
   private static final WriteBufferWaterMark WRITE_MARKS =
       new WriteBufferWaterMark(256 << 10, 1 << 20);
@@ -119,6 +126,27 @@ public final class SharedPort implements AutoCloseable {
   /** Returns the bound address, with the actual port if 0 was requested. */
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.localAddress();
+  }
+
+  /**
+   * Stops accepting, and moves the commands of peers and clients to other nodes.
+   *
+   * @param timeoutMillis for commands to end, and again for their senders to leave
+   */
+  public void drain(long timeoutMillis) {
+    listener.close().awaitUninterruptibly();
+    await(ConnectionDrain.finishCommands(connections), timeoutMillis, "commands to end");
+    await(ConnectionDrain.goAway(connections), timeoutMillis, "peers and clients to disconnect");
+  }
+
+  private static void await(Future<Void> step, long timeoutMillis, String what) {
+    try {
+      step.get(timeoutMillis, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.info("Timed out waiting for {}", what);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Stops accepting and closes every connection. */

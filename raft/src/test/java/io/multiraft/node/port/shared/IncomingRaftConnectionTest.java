@@ -1,11 +1,13 @@
 package io.multiraft.node.port.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RaftFrameDecoder;
@@ -20,7 +22,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class IncomingRaftConnectionTest {
@@ -69,14 +71,7 @@ class IncomingRaftConnectionTest {
                 ResponseFrame.to(request, 1, 0, 0, true)
                     .withContext(request.entries().isEmpty() ? new byte[1] : large)
                     .withResultCode(ResultCode.OK)));
-    ClientRules clients = new ClientRules(true, group -> Optional.empty(), Optional.empty());
-    EmbeddedChannel connection = new EmbeddedChannel();
-    IncomingRaftConnection.install(
-        connection.pipeline(),
-        TestPeering.of(dispatcher, true, clients),
-        new Identity.PlainText(true));
-    connection.writeInbound(bytes(RequestFrame.hello(Hello.ofClient(FrameLimits.DEFAULT))));
-    connection.releaseOutbound();
+    EmbeddedChannel connection = connect(Hello.ofClient(FrameLimits.DEFAULT));
 
     List<ByteBuf> requests = new ArrayList<>();
     List<LogEntry> question = List.of(LogEntry.checked(EntryType.APP_LOG, new byte[1]));
@@ -89,15 +84,101 @@ class IncomingRaftConnectionTest {
     requests.add(bytes(RequestFrame.ofClient(MessageType.GROUP_INFO_REQUEST, 7, 200, List.of())));
     connection.writeInbound(Unpooled.wrappedBuffer(requests.toArray(ByteBuf[]::new)));
 
+    assertThat(responses(connection))
+        .map(ResponseFrame::resultCode)
+        .startsWith(Collections.nCopies(fitting, ResultCode.OK).toArray(ResultCode[]::new))
+        .containsSequence(ResultCode.BUSY, ResultCode.OK)
+        .endsWith(ResultCode.CANCELLED, ResultCode.OK);
+  }
+
+  @Test
+  void drainFinishesEarlierCommandsAndRefusesLaterOnes() {
+    List<Runnable> pending = holdRequests();
+    EmbeddedChannel connection = connect(Hello.ofClient(FrameLimits.DEFAULT));
+    send(connection, MessageType.CLIENT_REQUEST, 1);
+    CompletableFuture<Void> finished = ConnectionDrain.finishCommands(List.of(connection));
+    send(connection, MessageType.CLIENT_REQUEST, 2);
+    send(connection, MessageType.READ_REQUEST, 3);
+    assertThat(pending).as("the first command and the read").hasSize(2);
+    assertThat(finished).isNotDone();
+
+    pending.get(0).run();
+    assertThat(responses(connection))
+        .map(ResponseFrame::requestId, ResponseFrame::resultCode)
+        .containsExactly(tuple(2L, ResultCode.NOT_LEADER), tuple(1L, ResultCode.OK));
+    assertThat(finished).isDone();
+  }
+
+  @Test
+  void handlesNothingAfterGoAwayAndWaitsForTheClose() {
+    List<Runnable> pending = holdRequests();
+    EmbeddedChannel connection = connect(Hello.ofClient(FrameLimits.DEFAULT));
+    send(connection, MessageType.CLIENT_REQUEST, 6);
+    send(connection, MessageType.READ_REQUEST, 4);
+    CompletableFuture<Void> left = ConnectionDrain.goAway(List.of(connection));
+    send(connection, MessageType.CLIENT_REQUEST, 8);
+    assertThat(pending).hasSize(2);
+    assertThat(responses(connection)).containsExactly(GoAwayFrame.of(6));
+    assertThat(left).isNotDone();
+    connection.close();
+    assertThat(left).isDone();
+  }
+
+  @Test
+  void goAwayDoesNotOvertakeResponses() {
+    List<Runnable> pending = holdRequests();
+    EmbeddedChannel connection = connect(Hello.ofClient(FrameLimits.DEFAULT));
+    send(connection, MessageType.CLIENT_REQUEST, 2);
+    ConnectionDrain.goAway(List.of(connection));
+    pending.get(0).run();
+    assertThat(responses(connection)).hasSize(2).endsWith(GoAwayFrame.of(2));
+  }
+
+  @Test
+  void sendsNoGoAwayToOlderClient() {
+    Hello now = Hello.ofClient(FrameLimits.DEFAULT);
+    long capabilities = now.capabilities() & ~Hello.CAPABILITY_GO_AWAY;
+    EmbeddedChannel connection =
+        connect(new Hello(1, capabilities, 0, now.incarnation(), 0, now.maxBodyBytes(), List.of()));
+    CompletableFuture<Void> left = ConnectionDrain.goAway(List.of(connection));
+    assertThat(responses(connection)).isEmpty();
+    assertThat(left).isDone();
+  }
+
+  /** Returns an action that answers it for each request that reaches the group. */
+  private List<Runnable> holdRequests() {
+    List<Runnable> pending = new ArrayList<>();
+    dispatcher.register(
+        7,
+        (request, caller, responder) -> {
+          ResponseFrame ok = ResponseFrame.to(request, 1, 1, 0, true).withResultCode(ResultCode.OK);
+          pending.add(() -> responder.respond(ok));
+        });
+    return pending;
+  }
+
+  private EmbeddedChannel connect(Hello client) {
+
+    EmbeddedChannel connection = new EmbeddedChannel();
+    IncomingRaftConnection.install(
+        connection.pipeline(), TestPeering.withClients(dispatcher), new Identity.PlainText(true));
+    connection.writeInbound(bytes(RequestFrame.hello(client)));
+    connection.releaseOutbound();
+    return connection;
+  }
+
+  private static void send(EmbeddedChannel connection, MessageType type, long requestId) {
+    connection.runPendingTasks();
+    connection.writeInbound(bytes(RequestFrame.ofClient(type, 7, requestId, List.of())));
+  }
+
+  private static List<ResponseFrame> responses(EmbeddedChannel connection) {
+    connection.runPendingTasks();
     RaftFrameDecoder decoder = RaftFrameDecoder.ofResponses(FrameLimits.DEFAULT);
     decoder.markPeerCapable();
     EmbeddedChannel client = new EmbeddedChannel(decoder);
     client.writeInbound(connection.outboundMessages().toArray());
-    assertThat(client.inboundMessages())
-        .map(frame -> ((ResponseFrame) frame).resultCode())
-        .startsWith(Collections.nCopies(fitting, ResultCode.OK).toArray(ResultCode[]::new))
-        .containsSequence(ResultCode.BUSY, ResultCode.OK)
-        .endsWith(ResultCode.CANCELLED, ResultCode.OK);
+    return client.inboundMessages().stream().map(ResponseFrame.class::cast).toList();
   }
 
   private static ByteBuf bytes(RequestFrame request) {

@@ -15,6 +15,7 @@ import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RaftFrameEncoder;
@@ -208,6 +209,28 @@ class OutgoingRaftConnectionTest {
     }
   }
 
+  @Test
+  void requestsAfterThoseOfGoAwayCountAsUnsent() throws Exception {
+    try (SocketTransport transport = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(new StoppedClock(transport), peering, RandomGenerator::getDefault);
+        ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      Once handled = new Once();
+      Once dropped = new Once();
+      for (Once each : List.of(handled, dropped)) {
+        connections.send(
+            "127.0.0.1:" + server.getLocalPort(), Optional.of(peer), 7, append(), each);
+      }
+      try (Socket socket = acceptFirstRequest(server)) {
+        readExtendedFrame(socket);
+        socket.getOutputStream().write(bytes(GoAwayFrame.of(SentRequests.ID_STEP)));
+        assertThat(socket.getInputStream().read()).as("closed").isEqualTo(-1);
+      }
+      assertThat(handled.outcome).isCompletedWithValue("failed, surely not sent: false");
+      assertThat(dropped.outcome).isCompletedWithValue("failed, surely not sent: true");
+    }
+  }
+
   /** With it, a connection neither probes nor gives up a peer that is silent. */
   private static final class StoppedClock extends ForwardingTransport {
     StoppedClock(NodeTransport sockets) {
@@ -223,10 +246,14 @@ class OutgoingRaftConnectionTest {
   /** Returns a connection on which the first of many more appends than fit has arrived. */
   private Socket acceptFullQueue(ServerSocket server, PeerConnections connections, String endpoint)
       throws Exception {
-    server.setSoTimeout(PATIENCE_MILLIS);
     for (int i = 0; i < 2_000; i++) {
       connections.send(endpoint, Optional.of(peer), 7, append(), new Once());
     }
+    return acceptFirstRequest(server);
+  }
+
+  private Socket acceptFirstRequest(ServerSocket server) throws Exception {
+    server.setSoTimeout(PATIENCE_MILLIS);
     Socket socket = server.accept();
     assertThat(readFrame(socket)).isEqualTo(PING_CODE);
     socket.getOutputStream().write(answer(Hello.of(2, peer.incarnation(), 1, FrameLimits.DEFAULT)));

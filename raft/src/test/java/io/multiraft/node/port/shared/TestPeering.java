@@ -17,7 +17,11 @@ final class TestPeering {
     return of(dispatcher, plaintextPeers, ClientRules.NONE);
   }
 
-  static RaftPeering of(
+  static RaftPeering withClients(RaftGroupDispatcher dispatcher) {
+    return of(dispatcher, true, new ClientRules(true, group -> Optional.empty(), Optional.empty()));
+  }
+
+  private static RaftPeering of(
       RaftGroupDispatcher dispatcher, boolean plaintextPeers, ClientRules clients) {
     return new RaftPeering(
         dispatcher,
