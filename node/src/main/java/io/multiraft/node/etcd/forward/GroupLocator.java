@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -85,7 +86,7 @@ final class GroupLocator implements AutoCloseable {
   GroupLocator(NodeAddresses nodes, NodeChannels channels, Executor probeTimer) {
     this.nodes = nodes;
     this.channels = channels;
-    this.probes = new NodeProbes(probeTimer, this::channel, this::forgetAllAt);
+    this.probes = new NodeProbes(probeTimer, this::channel, this::suspect);
   }
 
   /**
@@ -97,15 +98,18 @@ final class GroupLocator implements AutoCloseable {
     Search search;
     synchronized (this) {
       Search known = searches.get(group);
-      if (known != null && !known.isExpired()) {
+      if (known != null && !known.isSuspect && !known.isExpired()) {
         return known.location;
       }
+      Optional<Location> fallback =
+          known != null && known.isSuspect ? Optional.of(known.location.join()) : Optional.empty();
       if (closed || activeSearches == MAX_SEARCHES) {
         return CompletableFuture.completedFuture(
-            new Location.Unavailable(closed ? GrpcStatus.STOPPED : TOO_MANY_SEARCHES));
+            fallback.orElse(
+                new Location.Unavailable(closed ? GrpcStatus.STOPPED : TOO_MANY_SEARCHES)));
       }
       activeSearches++;
-      search = new Search(group);
+      search = new Search(group, fallback);
       searches.put(group, search);
     }
     search.location.whenComplete(
@@ -126,8 +130,9 @@ final class GroupLocator implements AutoCloseable {
     }
   }
 
-  private synchronized void forgetAllAt(InetSocketAddress node) {
-    searches.values().removeIf(search -> search.hasFound(node));
+  /** The groups at a silent node are searched again at their next call. */
+  private synchronized void suspect(InetSocketAddress node) {
+    searches.values().forEach(search -> search.isSuspect |= search.hasFound(node));
   }
 
   /** A call is being sent to this node. */
@@ -207,13 +212,21 @@ final class GroupLocator implements AutoCloseable {
   private final class Search {
     final CompletableFuture<Location> location = new CompletableFuture<>();
     private final String group;
+
+    /** A silent node that had the group. It may only be busy, so it is better than none. */
+    private final Optional<Location> fallback;
+
+    /** Whether the node that was found has fallen silent. Guarded by the locator. */
+    private boolean isSuspect;
+
     private int pendingCount;
     private int unreachableCount;
     private Status refusal;
     private volatile long finishedNanos;
 
-    Search(String group) {
+    Search(String group, Optional<Location> fallback) {
       this.group = group;
+      this.fallback = fallback;
     }
 
     boolean hasFound(InetSocketAddress node) {
@@ -276,6 +289,8 @@ final class GroupLocator implements AutoCloseable {
       finishedNanos = System.nanoTime();
       if (refusal != null) {
         location.complete(new Location.Unavailable(refusal));
+      } else if (unreachableCount > 0 && fallback.isPresent()) {
+        location.complete(fallback.get());
       } else if (unreachableCount > 0) {
         // not NOT_FOUND, even if that node is down: the group's only members may be there
         location.complete(

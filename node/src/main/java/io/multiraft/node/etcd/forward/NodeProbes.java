@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
+import io.multiraft.node.etcd.transport.ForwardHeaders;
 import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,11 +50,14 @@ final class NodeProbes {
 
   private void probe(InetSocketAddress node) {
     scheduled.remove(node);
+    Metadata headers = new Metadata();
+    headers.put(ForwardHeaders.FORWARDED, ForwardHeaders.ANY_GROUP); // not counted as a request
+
     ask(
         node,
         HealthGrpc.getCheckMethod(),
         HealthCheckRequest.getDefaultInstance(),
-        new Metadata(),
+        headers,
         (status, trailers) -> {
           if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
             onSilent.accept(node);

@@ -258,12 +258,15 @@ class ForwardedCallTest {
         GroupLocator locator = locator(node);
         ClientChannels links = new ClientChannels(channels)) {
       CompletableFuture<GroupLocator.Location> place = find(locator);
-      put(locator, links);
-      put(locator, links);
+      for (ClientPut client : List.of(new ClientPut(links), new ClientPut(links))) {
+        put(locator, client);
+        client.closed.get(1, TimeUnit.MINUTES);
+      }
       assertThat(probes).as("one for both calls").hasSize(1);
       node.stopReading();
       probes.remove().run();
       await().atMost(60, TimeUnit.SECONDS).until(() -> locator.locate(GROUP) != place);
+      assertThat(locator.locate(GROUP).join()).as("no other node has it").isEqualTo(place.join());
     }
   }
 
