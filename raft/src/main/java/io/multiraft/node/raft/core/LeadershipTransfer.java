@@ -22,6 +22,7 @@ final class LeadershipTransfer {
   private boolean toAnyFollower;
 
   private Set<Integer> asked = Set.of();
+  private boolean anyUnreached;
   private boolean refusedByAll;
   private boolean steppingDown;
   private boolean hasSentTimeoutNow;
@@ -50,6 +51,7 @@ final class LeadershipTransfer {
     }
     toAnyFollower = targetServerId == 0;
     asked = Set.of();
+    anyUnreached = false;
     return true;
   }
 
@@ -98,14 +100,18 @@ final class LeadershipTransfer {
   void targetRefused(long correlation) {
     if (transfer != null && transfer.isTimeoutNow(correlation) && !tryNextFollower()) {
       transfer = null;
-      refusedByAll = true;
+      refusedByAll = !anyUnreached;
     }
   }
 
   /** The target was not reached. Tries the next follower, or else waits for this one. */
   void undelivered(long correlation) {
-    if (transfer != null && transfer.isTimeoutNow(correlation) && !tryNextFollower()) {
-      transfer.timeoutNowUndelivered();
+    if (transfer != null && transfer.isTimeoutNow(correlation)) {
+      if (tryNextFollower()) {
+        anyUnreached = true;
+      } else {
+        transfer.timeoutNowUndelivered();
+      }
     }
   }
 

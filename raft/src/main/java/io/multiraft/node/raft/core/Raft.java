@@ -172,7 +172,7 @@ final class Raft {
         && !(leaderNodeLives && election.extendLeaderTimeout())) {
       roles.electionTimeout();
     }
-    forwardedReads.expire(); // last: the leader may have been given up
+    forwardedReads.expire();
   }
 
   long nextDeadlineNanos() {

@@ -89,6 +89,19 @@ class LeadershipTransferTranscriptTest {
   }
 
   @Test
+  void unreachableFollowerHasNotRefused() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.core(3).refuseTransfers();
+    s.transfer(1, 0);
+    s.failTakeovers();
+    s.deliverAll();
+    assertThat(s.core(1).role()).isEqualTo(Role.LEADER);
+    assertThat(s.core(1).transferTarget()).isEqualTo(Role.NO_LEADER);
+    assertThat(s.core(1).isTransferRefused()).isFalse();
+  }
+
+  @Test
   void impossibleRequestDoesNotChangePendingTransfer() {
     Scenario s = Scenario.of(3);
     s.elect(1);
