@@ -54,7 +54,11 @@ public final class KvResult {
   }
 
   private static long bytes(List<KeyValue> kvs) {
-    return kvs.stream().mapToLong(KeyValue::getSerializedSize).sum();
+    long sum = 0;
+    for (KeyValue kv : kvs) {
+      sum += kv.getSerializedSize();
+    }
+    return sum;
   }
 
   static byte[] success(LongStream numbers) {

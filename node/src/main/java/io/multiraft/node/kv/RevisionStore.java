@@ -374,7 +374,7 @@ final class RevisionStore {
   private void free(KeyHistory history, long upTo) {
     addBytes(-history.compact(upTo));
     if (history.isEmpty()) {
-      keys.remove(history.key());
+      keys.remove(history);
     }
   }
 
@@ -383,7 +383,7 @@ final class RevisionStore {
     log.forEach(from, to, visitor);
   }
 
-  /** The history of one key, or a view of those in a range. */
+  /** The history of one key, or of those in a range. */
   Iterable<KeyHistory> histories(ByteString key, ByteString rangeEnd) {
     return keys.in(key, rangeEnd);
   }

@@ -3,6 +3,7 @@ package io.multiraft.node.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,9 +12,11 @@ class KeyIndexTest {
   private final KeyIndex index = new KeyIndex();
 
   private List<ByteString> keysIn(String from, String rangeEnd) {
-    return index.in(ByteString.fromHex(from), ByteString.fromHex(rangeEnd)).stream()
-        .map(KeyHistory::key)
-        .toList();
+    List<ByteString> keys = new ArrayList<>();
+    index
+        .in(ByteString.fromHex(from), ByteString.fromHex(rangeEnd))
+        .forEach(history -> keys.add(history.key()));
+    return keys;
   }
 
   private static List<ByteString> keys(String... hex) {

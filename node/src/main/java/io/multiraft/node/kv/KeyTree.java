@@ -1,0 +1,203 @@
+package io.multiraft.node.kv;
+
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+
+/**
+ * An immutable B+ tree of histories by key. A change copies the nodes on one path and shares the
+ * others, so readers need no lock.
+ */
+final class KeyTree {
+  static final int MAX_ENTRIES = 32;
+
+  /** Except in the root. Less than half, so that a split is not followed by a merge at once. */
+  static final int MIN_ENTRIES = MAX_ENTRIES / 4;
+
+  static final KeyTree EMPTY = new KeyTree(0, new byte[0][], new Object[0]);
+
+  /** Levels below this node; 0 for a leaf. */
+  private final int height;
+
+  /** Ascending. In a branch, the first key of each child. */
+  private final byte[][] keys;
+
+  /** For each key, its history in a leaf, and its child in a branch. */
+  private final Object[] values;
+
+  private KeyTree(int height, byte[][] keys, Object[] values) {
+    this.height = height;
+    this.keys = keys;
+    this.values = values;
+  }
+
+  int height() {
+    return height;
+  }
+
+  /** Returns the history of a key, or null. */
+  KeyHistory find(byte[] key) {
+    KeyTree node = this;
+    while (node.height > 0) {
+      node = node.child(node.childIndex(key));
+    }
+    int index = node.search(key);
+    return index < 0 ? null : (KeyHistory) node.values[index];
+  }
+
+  /** Returns a tree with this key, which must be new. Keeps the array. */
+  KeyTree with(byte[] key, KeyHistory history) {
+    KeyTree root = insert(key, history);
+    return root.size() > MAX_ENTRIES ? root.asChildren() : root;
+  }
+
+  /** Returns a tree without this key, which must exist. */
+  KeyTree without(byte[] key) {
+    KeyTree root = remove(key);
+    return root.height > 0 && root.size() == 1 ? root.child(0) : root;
+  }
+
+  /**
+   * The histories from a key on, in order.
+   *
+   * @param to exclusive, and not before {@code from}; null if the range has no end
+   */
+  Iterable<KeyHistory> range(byte[] from, byte[] to) {
+    return () -> new Cursor(this, from, to);
+  }
+
+  /** The result may have too many entries. */
+  private KeyTree insert(byte[] key, KeyHistory history) {
+    if (height == 0) {
+      return splice(
+          countBefore(key), 0, new KeyTree(0, new byte[][] {key}, new Object[] {history}));
+    }
+    int index = childIndex(key);
+    return withChild(index, child(index).insert(key, history));
+  }
+
+  /** The result may have too few entries. */
+  private KeyTree remove(byte[] key) {
+    if (height == 0) {
+      return splice(search(key), 1, EMPTY);
+    }
+    int index = childIndex(key);
+    KeyTree rest = child(index).remove(key);
+    if (rest.size() >= MIN_ENTRIES) {
+      return withChild(index, rest);
+    }
+    return index == 0
+        ? splice(0, 2, rest.concat(child(1)).asChildren())
+        : splice(index - 1, 2, child(index - 1).concat(rest).asChildren());
+  }
+
+  private KeyTree withChild(int index, KeyTree child) {
+ if (child.size() > MAX_ENTRIES || child.keys[0] != keys[index]) { return splice(index, 1, child.asChildren()); }
+ Object[] children = values.clone();
+ children[index] = child;
+ return new KeyTree(height, keys, children);
+}
+
+/** Returns a branch with this node, or with its halves if it has too many entries. */
+  private KeyTree asChildren() {
+    if (size() <= MAX_ENTRIES) {
+      return new KeyTree(height + 1, new byte[][] {keys[0]}, new Object[] {this});
+    }
+    int half = size() / 2;
+    KeyTree left = splice(half, size() - half, EMPTY);
+    KeyTree right = splice(0, half, EMPTY);
+    return left.asChildren().concat(right.asChildren());
+  }
+
+  private KeyTree concat(KeyTree right) {
+    return splice(size(), 0, right);
+  }
+
+  /** Returns a copy in which so many entries from an index on are replaced by those of a node. */
+  private KeyTree splice(int index, int count, KeyTree replacement) {
+    int size = size() - count + replacement.size();
+KeyTree copy = new KeyTree(height, new byte[size][], new Object[size]);
+copyTo(copy, 0, 0, index);
+replacement.copyTo(copy, index, 0, replacement.size());
+copyTo(copy, index + replacement.size(), index + count, size());
+return copy; }
+
+private void copyTo(KeyTree target, int targetIndex, int from, int to) {
+System.arraycopy(keys, from, target.keys, targetIndex, to - from);
+System.arraycopy(values, from, target.values, targetIndex, to - from);
+}
+
+  private int size() {
+    return keys.length;
+  }
+
+  private KeyTree child(int index) {
+    return (KeyTree) values[index];
+  }
+
+  private int search(byte[] key) {
+    return Arrays.binarySearch(keys, key, Arrays::compareUnsigned);
+  }
+
+  private int countBefore(byte[] key) {
+    int index = search(key);
+    return index < 0 ? -index - 1 : index;
+  }
+
+  /** The child that has the key, or would get it. */
+  private int childIndex(byte[] key) {
+    int index = search(key);
+    return index < 0 ? Math.max(0, -index - 2) : index;
+  }
+
+  /** Compares keys only on the paths to the two ends of its range. */
+  private static final class Cursor implements Iterator<KeyHistory> {
+    /** By height, the nodes on the current path, and which of their entries are left. */
+    private final KeyTree[] nodes;
+
+    private final int[] nextIndexes;
+    private final KeyTree lastLeaf;
+    private final int lastLeafEnd;
+
+    Cursor(KeyTree root, byte[] from, byte[] to) {
+      nodes = new KeyTree[root.height + 1];
+      nextIndexes = new int[nodes.length];
+      KeyTree first = root;
+      KeyTree last = root;
+      for (int height = root.height; height > 0; height--) {
+        nodes[height] = first;
+        nextIndexes[height] = first.childIndex(from);
+        first = first.child(nextIndexes[height]++);
+        last = last.child(to == null ? last.size() - 1 : last.childIndex(to));
+      }
+      nodes[0] = first;
+      nextIndexes[0] = first.countBefore(from);
+      lastLeaf = last;
+      lastLeafEnd = to == null ? last.size() : last.countBefore(to);
+    }
+
+    @Override
+    public boolean hasNext() {
+      if (nodes[0] != lastLeaf) {
+        advanceIfAtEnd(0);
+      }
+      return nodes[0] != lastLeaf || nextIndexes[0] < lastLeafEnd;
+    }
+
+    @Override
+    public KeyHistory next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      return (KeyHistory) nodes[0].values[nextIndexes[0]++];
+    }
+
+    private void advanceIfAtEnd(int height) {
+      if (nextIndexes[height] == nodes[height].size()) {
+        advanceIfAtEnd(height + 1);
+        nodes[height] = nodes[height + 1].child(nextIndexes[height + 1]++);
+        nextIndexes[height] = 0;
+      }
+    }
+  }
+}
