@@ -163,14 +163,10 @@ final class KeyQueue {
   /** Returns the changes of the queue's keys; see {@link KeyValueStateMachine#changes}. */
   Changes changes(long fromRevision, long maxBytes) throws KvException {
     KeyValueStateMachine store = group.restoredStore();
-    Changes read =
-        caller.read(
-            store,
-            checks -> checks.check(all().build()),
-            () -> store.changes(fromRevision, maxBytes));
-    return new Changes(
-        read.changes().stream().filter(change -> change.getKey().startsWith(prefix)).toList(),
-        read.upToRevision());
+    return caller.read(
+        store,
+        checks -> checks.check(all().build()),
+        () -> store.changes(keys(), fromRevision, maxBytes));
   }
 
   private RangeResponse range(KeyValueStateMachine store, RangeRequest request) throws KvException {
@@ -238,30 +234,35 @@ final class KeyQueue {
    * keys are searched only after it has applied the creation of this one.
    */
   CompletableFuture<Void> awaitPredecessors(Place place) {
-    CompletableFuture<Void> turn = new CompletableFuture<>();
-    StoreCondition condition =
-        new StoreCondition(
-            group.store(),
-            keys(),
-            workers,
-            new StoreCondition.Condition() {
-              private Optional<ByteString> ahead = Optional.empty();
+    Waiter waiter = new Waiter(place);
+    waiter.turn.whenComplete((done, failure) -> waiter.condition.close());
+    waiter.condition.open();
+    return waiter.turn;
+  }
 
-              @Override
-              public boolean isMet() throws KvException {
-                if (group.store().revision() < place.revision()) {
-                  return false;
-                }
-                if (ahead.isEmpty() || !precedes(place, ahead.get())) {
-                  ahead = predecessor(place);
-                }
-                return ahead.isEmpty() && turn.complete(null);
-              }
-            },
-            turn::completeExceptionally);
-    turn.whenComplete((done, failure) -> condition.close());
-    condition.open();
-    return turn;
+  /** Listens only to the key ahead once that is known, so that an unlock wakes one waiter. */
+  private final class Waiter {
+    final CompletableFuture<Void> turn = new CompletableFuture<>();
+    final StoreCondition condition =
+        new StoreCondition(
+            group.store(), keys(), workers, this::tryTakeTurn, turn::completeExceptionally);
+    private final Place place;
+    private Optional<ByteString> ahead = Optional.empty();
+
+    Waiter(Place place) {
+      this.place = place;
+    }
+
+    private boolean tryTakeTurn() throws KvException {
+      if (group.store().revision() < place.revision()) {
+        return false;
+      }
+      if (ahead.isEmpty() || !precedes(place, ahead.get())) {
+        ahead = predecessor(place);
+        ahead.ifPresent(key -> condition.listenTo(KeyRange.of(key, ByteString.EMPTY)));
+      }
+      return ahead.isEmpty() && turn.complete(null);
+    }
   }
 
   private boolean precedes(Place place, ByteString key) throws KvException {

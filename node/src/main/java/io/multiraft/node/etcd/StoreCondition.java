@@ -4,6 +4,7 @@ import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.kv.KvException;
+import io.multiraft.node.kv.RangeIndex;
 import io.multiraft.node.kv.StoreListeners;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,12 +23,15 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
   }
 
   private final StoreListeners.Subscription subscription;
-  private final KeyRange keys;
+  private final KeyRange firstKeys;
   private final Executor workers;
   private final Condition condition;
   private final Consumer<Throwable> onFailure;
   private final AtomicInteger pendingChecks = new AtomicInteger();
-  private volatile boolean opened;
+
+  /** Null before {@link #open}. */
+  private volatile RangeIndex.Entry<StoreListeners.Subscription> subscribed;
+
   private volatile boolean done;
 
   /**
@@ -40,7 +44,7 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
       Condition condition,
       Consumer<Throwable> onFailure) {
     this.subscription = store.subscription(this);
-    this.keys = keys;
+    this.firstKeys = keys;
     this.workers = workers;
     this.condition = condition;
     this.onFailure = onFailure;
@@ -48,9 +52,19 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
 
   /** Checks the condition now and after each change, unless this is already closed. */
   void open() {
-    opened = true;
     subscription.open();
-    subscription.add(keys);
+    listenTo(firstKeys);
+  }
+
+  /**
+   * Replaces the keys, and checks again since they may just have changed. Once open, only for
+   * checks.
+   */
+  void listenTo(KeyRange keys) {
+    if (subscribed != null) {
+      subscription.remove(subscribed);
+    }
+    subscribed = subscription.add(keys);
     if (done) {
       subscription.close();
     }
@@ -65,7 +79,7 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
   /** Schedules a check. Ignored before {@link #open}, when the store may be too old. */
   @Override
   public void advanced() {
-    if (opened && pendingChecks.getAndIncrement() == 0) {
+    if (subscribed != null && pendingChecks.getAndIncrement() == 0) {
       execute();
     }
   }

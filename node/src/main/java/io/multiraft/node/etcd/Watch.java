@@ -72,12 +72,7 @@ final class Watch {
     return (long) WATCH_BYTES + request.getKey().size() + request.getRangeEnd().size();
   }
 
-  /** Whether the change must be sent. */
-  boolean matches(KeyValue change) {
-    return wants(change) && range.contains(change.getKey());
-  }
-
-  /** The same for a change that is known to be in the range. */
+  /** Whether a change in its range must be sent. */
   boolean wants(KeyValue change) {
     return change.getModRevision() >= nextRevision && (Changes.isDeletion(change) ? deletes : puts);
   }

@@ -356,8 +356,8 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     Watch watch = unsynced.iterator().next();
     unsynced.remove(watch);
     try {
-      Changes read = store.changes(watch.nextRevision, WatchSender.RESPONSE_BYTES);
-      List<KeyValue> wanted = read.changes().stream().filter(watch::matches).toList();
+      Changes read = store.changes(watch.range, watch.nextRevision, WatchSender.RESPONSE_BYTES);
+      List<KeyValue> wanted = read.changes().stream().filter(watch::wants).toList();
       watch.nextRevision = sender.events(watch, wanted, read.upToRevision()) + 1;
     } catch (KvException e) {
       remove(watch);

@@ -60,6 +60,13 @@ final class KeyHistory {
     return index >= 0 && seen.array[index].getModRevision() >= from;
   }
 
+  /** The versions and deletions between two revisions, both included. */
+  List<KeyValue> between(long from, long to) {
+    Versions seen = versions;
+    return Arrays.asList(seen.array)
+        .subList(lastAtOrBelow(seen, from - 1) + 1, lastAtOrBelow(seen, to) + 1);
+  }
+
   void append(KeyValue version) {
     Versions old = versions;
     KeyValue[] array = old.array;

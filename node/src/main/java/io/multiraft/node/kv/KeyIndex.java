@@ -48,7 +48,7 @@ final class KeyIndex {
     return in(KeyRange.of(key, rangeEnd));
   }
 
-  private Iterable<KeyHistory> in(KeyRange range) {
+  Iterable<KeyHistory> in(KeyRange range) {
     if (range.isEmpty()) {
       return List.of();
     }

@@ -91,14 +91,17 @@ final class KeyTree {
         : splice(index - 1, 2, child(index - 1).concat(rest).asChildren());
   }
 
+  /** Shares the keys if the child still begins with the same array. */
   private KeyTree withChild(int index, KeyTree child) {
- if (child.size() > MAX_ENTRIES || child.keys[0] != keys[index]) { return splice(index, 1, child.asChildren()); }
- Object[] children = values.clone();
- children[index] = child;
- return new KeyTree(height, keys, children);
-}
+    if (child.size() > MAX_ENTRIES || child.keys[0] != keys[index]) {
+      return splice(index, 1, child.asChildren());
+    }
+    Object[] children = values.clone();
+    children[index] = child;
+    return new KeyTree(height, keys, children);
+  }
 
-/** Returns a branch with this node, or with its halves if it has too many entries. */
+  /** Returns a branch with this node, or with its halves if it has too many entries. */
   private KeyTree asChildren() {
     if (size() <= MAX_ENTRIES) {
       return new KeyTree(height + 1, new byte[][] {keys[0]}, new Object[] {this});
@@ -116,16 +119,17 @@ final class KeyTree {
   /** Returns a copy in which so many entries from an index on are replaced by those of a node. */
   private KeyTree splice(int index, int count, KeyTree replacement) {
     int size = size() - count + replacement.size();
-KeyTree copy = new KeyTree(height, new byte[size][], new Object[size]);
-copyTo(copy, 0, 0, index);
-replacement.copyTo(copy, index, 0, replacement.size());
-copyTo(copy, index + replacement.size(), index + count, size());
-return copy; }
+    KeyTree copy = new KeyTree(height, new byte[size][], new Object[size]);
+    copyTo(copy, 0, 0, index);
+    replacement.copyTo(copy, index, 0, replacement.size());
+    copyTo(copy, index + replacement.size(), index + count, size());
+    return copy;
+  }
 
-private void copyTo(KeyTree target, int targetIndex, int from, int to) {
-System.arraycopy(keys, from, target.keys, targetIndex, to - from);
-System.arraycopy(values, from, target.values, targetIndex, to - from);
-}
+  private void copyTo(KeyTree target, int targetIndex, int from, int to) {
+    System.arraycopy(keys, from, target.keys, targetIndex, to - from);
+    System.arraycopy(values, from, target.values, targetIndex, to - from);
+  }
 
   private int size() {
     return keys.length;

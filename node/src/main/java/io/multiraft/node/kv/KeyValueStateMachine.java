@@ -194,25 +194,26 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   }
 
   /**
-   * Returns the changes from a revision on, in order and as whole revisions. Any thread.
+   * Returns the changes of some keys from a revision on, in order and as whole revisions. May end
+   * before the newest revision without having found any. Any thread.
    *
    * @param maxBytes limit for keys and values, exceeded only by a single revision
    * @throws KvException if the revision is compacted
    */
-  public Changes changes(long fromRevision, long maxBytes) throws KvException {
+  public Changes changes(KeyRange keys, long fromRevision, long maxBytes) throws KvException {
     RevisionStore seen = store;
     seen.checkReadable(fromRevision);
-    return Changes.read(seen, fromRevision, maxBytes);
+    return new ChangeReader(seen, keys, maxBytes).readFrom(fromRevision);
   }
 
   /**
-   * Like {@link #changes}, for a listener from its {@link Listener#nextRevision} on, which may be
-   * compacted.
+   * Like {@link #changes} of all keys, for a listener from its {@link Listener#nextRevision} on,
+   * which may be compacted.
    *
    * @throws KvException if the changes were freed because the listener did not need them
    */
   public Changes nextChanges(long fromRevision, long maxBytes) throws KvException {
-    return Changes.read(store, fromRevision, maxBytes);
+    return new ChangeReader(store, KeyRange.ALL, maxBytes).readFrom(fromRevision);
   }
 
   /** Returns the key's version before a change, unless it is compacted. Any thread. */

@@ -388,6 +388,10 @@ final class RevisionStore {
     return keys.in(key, rangeEnd);
   }
 
+  Iterable<KeyHistory> histories(KeyRange range) {
+    return keys.in(range);
+  }
+
   /** Visits the histories of all keys, in order. */
   void forEachHistory(Consumer<KeyHistory> visitor) {
     keys.all().forEach(visitor);

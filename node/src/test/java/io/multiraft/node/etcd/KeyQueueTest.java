@@ -6,7 +6,10 @@ import com.google.protobuf.ByteString;
 import io.multiraft.node.etcd.KeyQueue.Place;
 import io.multiraft.node.kv.KvCommand;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Uses an executor that runs checks of the store synchronously. */
@@ -79,5 +82,32 @@ class KeyQueueTest {
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withMessageContaining("database space exceeded");
+  }
+
+  @Test
+  void eachWaiterListensOnlyToTheKeyAhead() {
+    AtomicInteger checks = new AtomicInteger();
+    KeyQueue counted =
+        new KeyQueue(
+            group.endpoint(),
+            ByteString.copyFromUtf8("lock"),
+            check -> {
+              checks.incrementAndGet();
+              check.run();
+            });
+    List<Place> places = Stream.generate(this::enter).limit(5).toList();
+    CompletableFuture<Void> turn = counted.awaitPredecessors(places.get(4));
+    checks.set(0);
+
+    enter();
+    queue.leave(places.get(0)).join();
+    queue.leave(places.get(2)).join();
+    assertThat(checks).hasValue(0);
+
+    queue.leave(places.get(3)).join();
+    assertThat(turn).isNotDone();
+    queue.leave(places.get(1)).join();
+    assertThat(turn).isCompleted();
+    assertThat(group.store.isWatched()).isFalse();
   }
 }

@@ -33,5 +33,7 @@ class StoreConditionTest {
     assertThat(looks[0]).isZero();
     condition.open();
     assertThat(looks[0]).isOne();
+    condition.listenTo(KeyRange.ALL);
+    assertThat(looks[0]).as("the new keys may have changed").isEqualTo(2);
   }
 }

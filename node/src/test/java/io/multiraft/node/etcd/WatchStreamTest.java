@@ -237,4 +237,21 @@ class WatchStreamTest {
     assertThat(answers).hasSize(2);
     assertThat(answers.get(1).getCompactRevision()).isEqualTo(3);
   }
+
+  @Test
+  void valuesOfOtherKeysDoNotSlowAResumedWatch() {
+    for (int i = 0; i < 100; i++) {
+      put(ByteString.copyFromUtf8("other"), WatchSender.RESPONSE_BYTES / 20);
+    }
+    put();
+    WatchStream stream = open(new TestObserver<>(answers::add), KEY);
+
+    stream.onNext(
+        WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(1))
+            .build());
+    take(1);
+
+    assertThat(answers).flatMap(WatchResponse::getEventsList).hasSize(1);
+  }
 }

@@ -64,7 +64,7 @@ class EtcdSnapshotTest {
 
   private static List<KeyValue> changes(KeyValueStateMachine machine) throws KvException {
     long from = Math.max(0, machine.compactedRevision());
-    return new ArrayList<>(machine.changes(from, Long.MAX_VALUE).changes());
+    return new ArrayList<>(machine.changes(KeyRange.ALL, from, Long.MAX_VALUE).changes());
   }
 
   private static String describe(Lease lease) {

@@ -254,7 +254,8 @@ class KeyValueStateMachineTest {
     put("a", "1");
     put("a", "2");
     compact(3);
-    assertThatThrownBy(() -> machine.changes(2, 100)).hasMessageContaining("has been compacted");
+    assertThatThrownBy(() -> machine.changes(KeyRange.ALL, 2, 100))
+        .hasMessageContaining("has been compacted");
     assertThat(machine.nextChanges(2, 100).changes()).hasSize(2);
     next.set(4);
     put("a", "3");

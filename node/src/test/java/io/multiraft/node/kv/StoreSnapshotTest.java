@@ -71,7 +71,7 @@ class StoreSnapshotTest {
     List<KeyValue> all = new ArrayList<>();
     long next = Math.max(0, machine.hash(0).compactRevision());
     while (next <= machine.revision()) {
-      Changes changes = machine.changes(next, 200);
+      Changes changes = machine.changes(KeyRange.ALL, next, 200);
       all.addAll(changes.changes());
       next = changes.upToRevision() + 1;
     }

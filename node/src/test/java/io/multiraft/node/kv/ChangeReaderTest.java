@@ -1,0 +1,127 @@
+package io.multiraft.node.kv;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.PutRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChangeReaderTest {
+  private static final KeyRange WATCHED = KeyRange.ofPrefix(copyFromUtf8("watched/"));
+
+  /** Enough to skip about 150 changes. */
+  private static final int MAX_BYTES = 1_200;
+
+  private final RevisionStore store = new RevisionStore();
+
+  @Test
+  void oneReadFindsRareChangesInALongHistory() throws KvException {
+    changeOthers(1_000);
+    change("watched/b", "other", "watched/a");
+    changeOthers(1_000);
+
+    Changes read = new ChangeReader(store, WATCHED, MAX_BYTES).readFrom(1);
+
+    assertThat(read.changes())
+        .map(change -> change.getKey().toStringUtf8())
+        .containsExactly("watched/b", "watched/a");
+    assertThat(read.upToRevision()).isEqualTo(store.revision());
+  }
+
+  @Test
+  void keepsToItsLimitAfterASearch() throws KvException {
+    changeOthers(1_000);
+    for (int i = 0; i < 500; i++) {
+      change("watched/a");
+    }
+
+    Changes read = new ChangeReader(store, WATCHED, MAX_BYTES).readFrom(1);
+
+    assertThat(read.changes()).hasSizeBetween(1, 20);
+  }
+
+  @Test
+  void scansTheLogIfTheRangeHasMoreKeysThanThereAreRevisions() throws KvException {
+    for (int i = 0; i < 1_000; i++) {
+      change("watched/" + i);
+    }
+    long from = store.nextRevision();
+    changeOthers(500);
+
+    Changes read = new ChangeReader(store, WATCHED, MAX_BYTES).readFrom(from);
+
+    assertThat(read.upToRevision() - from).isBetween(100L, 200L);
+  }
+
+  /** As after a compaction during the read: the log still has what the histories have lost. */
+  @Test
+  void findsCompactedChanges() throws KvException {
+    changeOthers(100);
+    change("watched/a");
+    change("watched/a");
+    store.compact(store.revision());
+
+    assertThat(readAll(WATCHED, 1, MAX_BYTES)).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void equalsTheFilteredLog(int seed) throws KvException {
+    Random random = new Random(seed);
+    for (int i = 0; i < 3_000; i++) {
+      change(
+          random
+              .ints(1 + random.nextInt(3), 0, 1_000)
+              .distinct()
+              .mapToObj(Integer::toString)
+              .toArray(String[]::new));
+    }
+    store.compact(500);
+    for (int i = 0; i < 200; i++) {
+      KeyRange keys = KeyRange.ofPrefix(copyFromUtf8(Integer.toString(random.nextInt(150))));
+      long from = 1 + random.nextLong(store.revision());
+      List<KeyValue> expected = new ArrayList<>();
+      store.forEachChange(from, store.revision(), expected::add);
+      expected.removeIf(change -> !keys.contains(change.getKey()));
+
+      assertThat(readAll(keys, from, random.nextInt(MAX_BYTES))).isEqualTo(expected);
+    }
+  }
+
+  private List<KeyValue> readAll(KeyRange keys, long from, int maxBytes) throws KvException {
+    List<KeyValue> all = new ArrayList<>();
+    for (long next = from; next <= store.revision(); ) {
+      Changes read = new ChangeReader(store, keys, maxBytes).readFrom(next);
+      assertThat(read.upToRevision()).isBetween(next, store.revision());
+      all.addAll(read.changes());
+      next = read.upToRevision() + 1;
+    }
+    return all;
+  }
+
+  private void changeOthers(int revisions) {
+    for (int i = 0; i < revisions; i++) {
+      change("other");
+    }
+  }
+
+  /** In one revision, puts the keys that do not exist and deletes the others. */
+  private void change(String... keys) {
+    for (String name : keys) {
+      ByteString key = copyFromUtf8(name);
+      if (store.get(key, store.revision()) == null) {
+        store.put(PutRequest.newBuilder().setKey(key).build());
+      } else {
+        store.delete(key);
+      }
+    }
+    store.publish();
+  }
+}
