@@ -14,10 +14,19 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class StoreListeners {
   /**
-   * Waking a listener costs about as much as this many steps in the index. After a large batch, all
-   * are woken instead, so that they do the rest of the search on their own threads.
+   * Waking a listener costs about as much as this many steps in the index. If a search needs more,
+   * all are woken instead, so that they do the rest of the search on their own threads.
    */
   private static final int STEPS_PER_WAKE = 8;
+
+  /**
+   * Each change gives the search one more step per this many listeners: if they were woken, each
+   * would look it up. So with many listeners, even the largest batch is searched to its end.
+   */
+  private static final int LISTENERS_PER_STEP = 4;
+
+  /** The group's writes wait for the search. */
+  private static final int MAX_STEPS_PER_CHANGE = 16;
 
   /** Of a key. An event loop may wait for the monitor, so comparisons must be short. */
   private static final int MAX_INDEXED_BYTES = 256;
@@ -45,12 +54,13 @@ public final class StoreListeners {
 
     /**
      * Adds keys, after {@link #open}. Their changes count from what {@link #nextRevision} returns
-     * after this.
+     * after this. The caller must then read the store: for the changes that are there already, of
+     * any of its keys, it may not be woken.
      */
     public RangeIndex.Entry<Subscription> add(KeyRange keys) {
       synchronized (StoreListeners.this) {
         skipTo(searchedRevision + 1);
-        lastRevision = searchedRevision; // the unread ones were not searched for these keys
+        lastRevision = searchEndRevision; // the unread ones were not searched for these keys
         RangeIndex.Entry<Subscription> entry = index.add(keys.widened(MAX_INDEXED_BYTES), this);
         ranges.add(entry);
         return entry;
@@ -105,11 +115,14 @@ public final class StoreListeners {
   /** Finds the listeners that the changes after the searched revision concern. */
   private final class Search {
     private final List<Listener> found = new ArrayList<>();
+    private final int stepsPerChange =
+        Math.min(MAX_STEPS_PER_CHANGE, all.size() / LISTENERS_PER_STEP);
     private long stepsLeft = (long) STEPS_PER_WAKE * all.size();
 
     /** Returns whether to go on with the next change. */
     boolean lookUp(KeyValue change, long newest) {
       long revision = change.getModRevision();
+      stepsLeft += stepsPerChange;
       boolean goesOn =
           stepsLeft-- > 0
               && index.forEachAt(
@@ -143,9 +156,13 @@ public final class StoreListeners {
   /** Listeners were told of the changes up to here. */
   private long searchedRevision;
 
+  /** Where the current search will end; between searches, the same as the above. */
+  private long searchEndRevision;
+
   private volatile boolean closed;
 
   StoreListeners(long revision) {
+    searchEndRevision = revision;
     searchedRevision = revision;
   }
 
@@ -153,17 +170,29 @@ public final class StoreListeners {
     return new Subscription(listener);
   }
 
-  /** Tells listeners of the changes since the last call, which the store must still have. */
+  /**
+   * Tells listeners of the changes since the last call, which the store must still have. Writer
+   * only.
+   */
   void changed(RevisionStore store) {
     long newest = store.revision();
-    Search search;
     synchronized (this) {
+      searchEndRevision = newest;
       if (all.isEmpty() || newest == searchedRevision) {
         searchedRevision = newest;
         return;
       }
-      search = new Search();
-      store.forEachChange(searchedRevision + 1, newest, change -> search.lookUp(change, newest));
+    }
+    Search search = new Search();
+    store.forEachChange(
+        searchedRevision + 1,
+        newest,
+        change -> {
+          synchronized (this) { // not for the whole search: one command may delete all keys
+            return search.lookUp(change, newest);
+          }
+        });
+    synchronized (this) {
       searchedRevision = newest;
     }
     search.found.forEach(Listener::advanced);
@@ -173,6 +202,7 @@ public final class StoreListeners {
   void replaced(long revision) {
     synchronized (this) {
       new Search().markAll(searchedRevision + 1, revision);
+      searchEndRevision = revision;
       searchedRevision = revision;
     }
     all.forEach(subscription -> subscription.listener.advanced());
