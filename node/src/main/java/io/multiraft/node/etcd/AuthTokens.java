@@ -78,7 +78,8 @@ final class AuthTokens {
         .map(AuthUser::name);
   }
 
-  private static byte[] sign(ByteString key, byte[] content) {
+  /** Returns the HMAC of some bytes. The key must not be empty. */
+  static byte[] sign(ByteString key, byte[] content) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key.toByteArray(), ALGORITHM));

@@ -7,10 +7,13 @@ import io.grpc.Status;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -41,9 +44,19 @@ final class Passwords {
   /** Few enough that all are hashed before their requests time out. */
   private static final int MAX_WAITING_PER_THREAD = 50;
 
+  /** With a digest, so that the time of a comparison tells nothing about the password. */
+  private record Check(ByteString hash, ByteString passwordDigest) {}
+
   private final ThreadPoolExecutor threads;
 
+  /** The checks that are queued or running. */
+  private final Map<Check, CompletableFuture<Boolean>> pending = new ConcurrentHashMap<>();
+
   Passwords(int maxThreads) {
+    this(maxThreads, new DefaultThreadFactory("etcd-passwords", true));
+  }
+
+  Passwords(int maxThreads, ThreadFactory factory) {
     threads =
         new ThreadPoolExecutor(
             maxThreads,
@@ -51,7 +64,7 @@ final class Passwords {
             IDLE_SECONDS,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(maxThreads * MAX_WAITING_PER_THREAD),
-            new DefaultThreadFactory("etcd-passwords", true));
+            factory);
     threads.allowCoreThreadTimeOut(true);
   }
 
@@ -100,7 +113,10 @@ final class Passwords {
     }
   }
 
-  /** Returns whether this is the password with the hash; fails with the status for the client. */
+  /**
+   * Returns whether this is the password with the hash; fails with the status for the client. Other
+   * callers may get the same future, so it must not be cancelled.
+   */
   CompletableFuture<Boolean> matches(String password, ByteString hash) {
     int cost = cost(hash);
     if (cost > MAX_CHECKED_COST) {
@@ -114,7 +130,25 @@ final class Passwords {
     byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
     return bytes.length > MAX_BYTES
         ? CompletableFuture.completedFuture(false)
-        : run(() -> BCrypt.verifyer().verify(bytes, hash.toByteArray()).verified);
+        : verify(bytes, hash);
+  }
+
+  /**
+   * Equal checks share one, as when all replicas of a program start. Not while the queue is full: a
+   * refusal would then tell at no cost that a guess is wrong.
+   */
+  private synchronized CompletableFuture<Boolean> verify(byte[] password, ByteString hash) {
+    if (threads.getQueue().remainingCapacity() == 0) {
+      return refusal();
+    }
+    Check check = new Check(hash, ByteString.copyFrom(AuthTokens.sign(hash, password)));
+    CompletableFuture<Boolean> result = pending.get(check);
+    if (result == null) {
+      result = run(() -> BCrypt.verifyer().verify(password, hash.toByteArray()).verified);
+      pending.put(check, result);
+      result.whenComplete((verified, failure) -> pending.remove(check));
+    }
+    return result;
   }
 
   /** Returns 0 if this is not a bcrypt hash, which no password matches. */
@@ -130,10 +164,14 @@ final class Passwords {
     try {
       return CompletableFuture.supplyAsync(work, threads);
     } catch (RejectedExecutionException e) {
-      return CompletableFuture.failedFuture(
-          Status.RESOURCE_EXHAUSTED
-              .withDescription("too many passwords are being checked; try again later")
-              .asRuntimeException());
+      return refusal();
     }
+  }
+
+  private static <T> CompletableFuture<T> refusal() {
+    return CompletableFuture.failedFuture(
+        Status.RESOURCE_EXHAUSTED
+            .withDescription("too many passwords are being checked; try again later")
+            .asRuntimeException());
   }
 }

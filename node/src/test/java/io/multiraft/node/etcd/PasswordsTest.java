@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +20,22 @@ class PasswordsTest {
   private static final String SALT_AND_DIGEST =
       "YfD2GaFxaZfyfQ99tr4hf.8U9HjHqRizvSGvU2TBI8vb/2R9seQNi";
 
+  private static final ByteString SECRET_HASH =
+      ByteString.copyFromUtf8("$2a$04$" + SALT_AND_DIGEST);
+
   private final Passwords passwords = new Passwords(1);
+  private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+  /** Checks nothing until it is released. */
+  private final Passwords held =
+      new Passwords(
+          1,
+          work ->
+              new Thread(
+                  () -> {
+                    released.join();
+                    work.run();
+                  }));
 
   @Test
   void acceptsUpTo72Bytes() {
@@ -118,5 +134,33 @@ class PasswordsTest {
     assertThat(many).anyMatch(CompletableFuture::isCompletedExceptionally);
     assertThat(many.get(0).join().size()).isEqualTo(60);
     many.forEach(waiting -> waiting.cancel(false));
+  }
+
+  @Test
+  void equalLoginsShareACheck() {
+    List<CompletableFuture<Boolean>> logins =
+        Stream.generate(() -> held.matches("secret", SECRET_HASH)).limit(500).toList();
+    CompletableFuture<Boolean> wrong = held.matches("other", SECRET_HASH);
+    CompletableFuture<Boolean> otherUser = held.matches("secret", passwords.hash("other").join());
+    released.complete(null);
+
+    assertThat(logins).allMatch(CompletableFuture::join);
+    assertThat(wrong.join()).isFalse();
+    assertThat(otherUser.join()).isFalse();
+    assertThat(held.matches("secret", SECRET_HASH))
+        .as("nothing is kept")
+        .isNotSameAs(logins.get(0));
+  }
+
+  @Test
+  void fullQueueRefusesTheRightPasswordToo() {
+    held.matches("secret", SECRET_HASH);
+    for (int i = 0; i < 100; i++) {
+      held.matches("guess-" + i, SECRET_HASH);
+    }
+    CompletableFuture<Boolean> rightGuess = held.matches("secret", SECRET_HASH);
+    released.complete(null);
+
+    assertThatThrownBy(rightGuess::join).hasMessageContaining("RESOURCE_EXHAUSTED");
   }
 }
