@@ -48,8 +48,13 @@ public final class AuthChecks {
   }
 
   private void requireWrite(ByteString key, ByteString rangeEnd) throws KvException {
-    require(client.isEmpty() || client.get().mayWrite(KeyRange.of(key, rangeEnd)));
-    auth.requireWrite(user, key, rangeEnd);
+    if (client.isPresent() || auth.isEnabled()) { // else no range needs to be built
+      require(mayWrite(KeyRange.of(key, rangeEnd)));
+    }
+  }
+
+  private boolean mayWrite(KeyRange keys) throws KvException {
+    return (client.isEmpty() || client.get().mayWrite(keys)) && auth.mayWrite(user, keys);
   }
 
   private static void require(boolean permitted) throws KvException {
@@ -76,17 +81,12 @@ public final class AuthChecks {
    */
   void checkLease(long lease, LeaseTable leases) throws KvException {
     Optional<Lease> found = leases.find(lease);
-    if (found.isEmpty() || found.get().keys().isEmpty() || mayWriteEverything()) {
+    if (found.isEmpty() || found.get().keys().isEmpty() || mayWrite(found.get().span())) {
       return; // there may be many keys, so they are not checked without need
     }
     for (ByteString key : found.get().keys()) {
       requireWrite(key, ONE_KEY);
     }
-  }
-
-  private boolean mayWriteEverything() throws KvException {
-    return (client.isEmpty() || client.get().isUnlimited())
-        && (!auth.isEnabled() || auth.isRoot(user));
   }
 
   void check(DeleteRangeRequest request) throws KvException {

@@ -146,15 +146,13 @@ public final class AuthState {
     }
   }
 
-  /** Throws unless the user may change the keys. */
-  void requireWrite(Optional<String> name, ByteString key, ByteString rangeEnd) throws KvException {
-    if (enabled && !isRoot(name) && !permissions(name).mayWrite(KeyRange.of(key, rangeEnd))) {
-      throw new KvException(KvError.PERMISSION_DENIED);
-    }
+  /** Whether the user may change the keys. */
+  boolean mayWrite(Optional<String> name, KeyRange keys) throws KvException {
+    return !enabled || isRoot(name) || permissions(name).mayWrite(keys);
   }
 
   /** Whether the user may do everything. */
-  boolean isRoot(Optional<String> name) throws KvException {
+  private boolean isRoot(Optional<String> name) throws KvException {
     AuthUser user = users.get(name.orElseThrow(() -> new KvException(KvError.USER_EMPTY)));
     if (user == null) {
       throw new KvException(KvError.PERMISSION_DENIED);

@@ -62,6 +62,11 @@ public final class Lease {
     return Collections.unmodifiableSet(keys);
   }
 
+  /** The smallest range with all its keys, of which it must have some. Writer only. */
+  KeyRange span() {
+    return new KeyRange(keys.first(), KeyRange.of(keys.last(), ByteString.EMPTY).to());
+  }
+
   /** The remaining time by this member's clock, in whole seconds; never negative. */
   public long remainingSeconds(long nowNanos) {
     // in seconds, since a time to live of centuries would overflow in nanoseconds

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import com.sun.management.ThreadMXBean;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
@@ -17,10 +18,15 @@ import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands and reads of clients that a group knows by name. */
 class NamedClientsTest {
@@ -135,6 +141,40 @@ class NamedClientsTest {
     assertThat(isDenied(READER, revoke)).isTrue();
     apply(delete("/other", ByteString.EMPTY));
     assertThat(isDenied(BILLING, revoke)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/billing/a /billing/b, false",
+    "/billing/a /shared/b, false",
+    "/billing/a /other /shared/b, true",
+    "/a /billing/b, true",
+    "/billing/a /billing0, true"
+  })
+  void leaseNeedsPermissionForEachOfItsKeys(String keys, boolean denied) {
+    grantWithKeys(Stream.of(keys.split(" ")));
+
+    assertThat(isDenied(BILLING, new KvCommand.Put(put("/billing/new").setLease(5).build())))
+        .isEqualTo(denied);
+  }
+
+  /** Each check copies its key, so allocated memory shows how many there are. */
+  @Test
+  void keysOfALeaseWithinOnePrefixAreCheckedTogether() {
+    grantWithKeys(IntStream.range(0, 10_000).mapToObj(i -> "/billing/" + i));
+    KvCommand put = new KvCommand.Put(put("/billing/new").setLease(5).build());
+    assertThat(isDenied(BILLING, put)).isFalse(); // also loads classes
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    apply(new KvCommand.AsClient(BILLING, put));
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(200_000);
+  }
+
+  private void grantWithKeys(Stream<String> keys) {
+    apply(new KvCommand.LeaseGrant(LeaseGrantRequest.newBuilder().setID(5).setTTL(60).build()));
+    keys.forEach(key -> apply(new KvCommand.Put(put(key).setLease(5).build())));
   }
 
   @Test
