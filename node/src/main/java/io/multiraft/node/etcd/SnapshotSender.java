@@ -29,10 +29,19 @@ final class SnapshotSender {
   /** As etcd: small enough for every client's limit. */
   private static final int PIECE_BYTES = 32 << 10;
 
+  /**
+   * Sent ahead of the client. Each wait for it ends with a task for the workers, who may be busy.
+   */
+  private static final int UNREAD_BYTES = 4 << 20;
+
   /** Not in the generated classes; clients print it. */
   private static final int VERSION_FIELD = 4;
 
   private final Semaphore free = new Semaphore(MAX_SNAPSHOTS);
+
+  /** Held until the client has read everything, which may be long after the thread has ended. */
+  private final Semaphore sendingAhead = new Semaphore(MAX_SNAPSHOTS);
+
   private final ThreadFactory threads = new DefaultThreadFactory("etcd-snapshot", true);
   private final UnaryCalls calls;
 
@@ -56,8 +65,14 @@ final class SnapshotSender {
       return;
     }
     Pieces pieces = new Pieces(group, client);
+    Runnable onEnd = sendAhead(client);
     client.setOnReadyHandler(pieces::wakeUp);
-    client.setOnCancelHandler(pieces::wakeUp);
+    client.setOnCloseHandler(onEnd);
+    client.setOnCancelHandler(
+        () -> {
+          onEnd.run();
+          pieces.wakeUp();
+        });
     threads
         .newThread(
             () -> {
@@ -68,6 +83,18 @@ final class SnapshotSender {
               }
             })
         .start();
+  }
+
+  /**
+   * Allows more unread bytes, unless too many calls have them. Returns what the call's end must
+   * run.
+   */
+  private Runnable sendAhead(ServerCallStreamObserver<?> client) {
+    if (!sendingAhead.tryAcquire()) {
+      return () -> {};
+    }
+    client.setOnReadyThreshold(UNREAD_BYTES);
+    return sendingAhead::release;
   }
 
   private static void send(GroupEndpoint group, Caller caller, Pieces pieces)

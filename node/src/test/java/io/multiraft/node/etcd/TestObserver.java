@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 class TestObserver<T> extends ServerCallStreamObserver<T> {
   private final Consumer<T> onNext;
   private Runnable onCancel = () -> {};
+  private Runnable onClose = () -> {};
   private Runnable onReady = () -> {};
   private boolean cancelled;
   private boolean ready = true;
@@ -14,8 +15,15 @@ class TestObserver<T> extends ServerCallStreamObserver<T> {
   /** The number of messages that the server has requested. */
   int requested;
 
+  int readyThresholdBytes;
+
   TestObserver(Consumer<T> onNext) {
     this.onNext = onNext;
+  }
+
+  /** The client has read everything. */
+  void close() {
+    onClose.run();
   }
 
   void cancel() {
@@ -55,7 +63,9 @@ class TestObserver<T> extends ServerCallStreamObserver<T> {
   }
 
   @Override
-  public void setOnCloseHandler(Runnable handler) {}
+  public void setOnCloseHandler(Runnable handler) {
+    onClose = handler;
+  }
 
   @Override
   public boolean isReady() {
@@ -65,6 +75,11 @@ class TestObserver<T> extends ServerCallStreamObserver<T> {
   @Override
   public void setOnReadyHandler(Runnable handler) {
     onReady = handler;
+  }
+
+  @Override
+  public void setOnReadyThreshold(int bytes) {
+    readyThresholdBytes = bytes;
   }
 
   @Override
