@@ -35,6 +35,7 @@ import io.multiraft.node.etcd.transport.GrpcListener;
 import io.multiraft.node.etcd.transport.GrpcLogs;
 import io.multiraft.node.etcd.transport.IncompleteRequests;
 import io.multiraft.node.etcd.transport.LocalConnection;
+import io.multiraft.node.etcd.transport.ReadBudget;
 import io.multiraft.node.etcd.transport.RegisteredChannels;
 import io.multiraft.node.etcd.transport.RequestMemoryLimit;
 import io.multiraft.node.etcd.transport.StreamLimit;
@@ -103,7 +104,8 @@ public final class EtcdServer implements AutoCloseable {
   private static final int CANCELLED_CALLS_WINDOW_SECONDS = 10;
 
   private final LocalAddress address = new LocalAddress("etcd-" + COUNTER.incrementAndGet());
-  private final ConnectionRegistry connectionRegistry = new ConnectionRegistry();
+  private final ReadBudget readBudget = ReadBudget.forHeap();
+  private final ConnectionRegistry connectionRegistry = new ConnectionRegistry(readBudget);
   private final GrpcListener listener = new GrpcListener();
   private final IncompleteMessages incompleteMessages;
   private final ExecutorService workers;
@@ -210,6 +212,7 @@ public final class EtcdServer implements AutoCloseable {
     LeaseExpirer expirer =
         new LeaseExpirer(groups, leaseHolders, config.timeouts().electionMillis());
     periodicTasks.every(CHECK_MILLIS, leases::flushRenewals);
+    periodicTasks.every(ReadBudget.TICK_MILLIS, readBudget::tick);
     periodicTasks.every(CHECK_MILLIS, expirer::check);
     periodicTasks.every(CHECK_MILLIS, groupCalls::closeRevokedCalls);
     periodicTasks.every(
@@ -357,7 +360,7 @@ public final class EtcdServer implements AutoCloseable {
    */
   public LocalConnection connect(Channel connection, Runnable leave) {
     localConnections.add(connection);
-    return ConnectionRegistry.openLocal(
+    return connectionRegistry.openLocal(
         connection,
         ConnectionOrigin.of(connection),
         new FairExecutor(workers, workerThreads),

@@ -9,7 +9,6 @@ import io.multiraft.node.etcd.transport.GrpcStatus;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 /**
@@ -22,7 +21,6 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private final GroupEndpoint group;
   private final ServerCallStreamObserver<LeaseKeepAliveResponse> client;
   private final LongFunction<CompletableFuture<Long>> renew;
-  private final long timeoutMillis;
   private final LeaderWatchdog leaders;
 
   /** In the order of their responses. */
@@ -33,20 +31,18 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private boolean ended;
 
   /**
-   * @param renew renews a lease by its id and returns its time to live; the future is cancelled
-   *     when the stream ends
+   * @param renew renews a lease by its id and returns its time to live, or times out; the future is
+   *     cancelled when the stream ends
    * @param leaders forgets the stream when it ends
    */
   KeepAliveStream(
       GroupEndpoint group,
       ServerCallStreamObserver<LeaseKeepAliveResponse> client,
       LongFunction<CompletableFuture<Long>> renew,
-      long timeoutMillis,
       LeaderWatchdog leaders) {
     this.group = group;
     this.client = client;
     this.renew = renew;
-    this.timeoutMillis = timeoutMillis;
     this.leaders = leaders;
   }
 
@@ -65,7 +61,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     long id = request.getID();
     // as etcd: taken before the renewal, so that it is not later than the lease's expiry
     long revision = group.store().revision();
-    CompletableFuture<Long> ttl = renew.apply(id).orTimeout(timeoutMillis, TimeUnit.MILLISECONDS);
+    CompletableFuture<Long> ttl = renew.apply(id);
     pending.add(ttl);
     lastAnswer =
         lastAnswer

@@ -99,8 +99,7 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
             id ->
                 caller.isReadOnly(group)
                     ? CompletableFuture.failedFuture(new KvException(KvError.PERMISSION_DENIED))
-                    : renew(group.server(), id),
-            calls.requestTimeoutMillis(),
+                    : calls.withTimeout(renew(group.server(), id)),
             leaders);
     leaders.add(stream, group, stream::end);
     stream.open();

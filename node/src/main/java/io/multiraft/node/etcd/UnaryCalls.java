@@ -48,8 +48,12 @@ public final class UnaryCalls {
     this.onFatal = onFatal;
   }
 
-  long requestTimeoutMillis() {
-    return requestTimeoutMillis;
+  /** Fails the future if it takes longer than a request may, and returns it. */
+  <T> CompletableFuture<T> withTimeout(CompletableFuture<T> future) {
+    CallTimeouts.PendingCall call = () -> future.completeExceptionally(new TimeoutException());
+    Set<CallTimeouts.PendingCall> step = timeouts.start(call);
+    future.whenComplete((value, failure) -> CallTimeouts.cancel(call, step));
+    return future;
   }
 
   /** Sends the result, or the status of the exception. */

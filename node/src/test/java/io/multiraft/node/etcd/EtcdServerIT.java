@@ -9,6 +9,8 @@ import io.etcd.jetcd.api.ClusterGrpc;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.MemberListRequest;
 import io.etcd.jetcd.api.MoveLeaderRequest;
@@ -201,6 +203,20 @@ class EtcdServerIT {
     assertThatThrownBy(() -> kv.put(put("x".repeat(1_600_000))))
         .hasMessage("INVALID_ARGUMENT: etcdserver: request is too large");
     assertThat(group.appends).isEqualTo(1);
+  }
+
+  @Test
+  void leaseRenewalTimesOut() throws Exception {
+    ManagedChannel channel = connect(port(Optional.of("team-a.default"), 200).port());
+    group.silent = true;
+    assertThatThrownBy(
+            () ->
+                ClientCalls.blockingUnaryCall(
+                    channel,
+                    LeaseGrpc.getLeaseKeepAliveMethod(),
+                    CallOptions.DEFAULT.withDeadlineAfter(60, TimeUnit.SECONDS),
+                    LeaseKeepAliveRequest.newBuilder().setID(1).build()))
+        .hasMessage("UNAVAILABLE: etcdserver: request timed out");
   }
 
   @Test

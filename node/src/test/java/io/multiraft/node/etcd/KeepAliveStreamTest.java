@@ -22,7 +22,6 @@ class KeepAliveStreamTest {
           new InMemoryGroup(7, "team-a").endpoint(),
           client,
           id -> CompletableFuture.completedFuture(5L),
-          10_000,
           new LeaderWatchdog());
 
   /** Sends as many renewals as the server takes. */
@@ -37,11 +36,7 @@ class KeepAliveStreamTest {
     CompletableFuture<Long> ttl = new CompletableFuture<>();
     KeepAliveStream waiting =
         new KeepAliveStream(
-            new InMemoryGroup(7, "team-a").endpoint(),
-            client,
-            id -> ttl,
-            10_000,
-            new LeaderWatchdog());
+            new InMemoryGroup(7, "team-a").endpoint(), client, id -> ttl, new LeaderWatchdog());
     waiting.open();
     waiting.onNext(LeaseKeepAliveRequest.newBuilder().setID(1).build());
     assertThat(ttl).isNotDone();
@@ -57,7 +52,7 @@ class KeepAliveStreamTest {
     InMemoryGroup group = new InMemoryGroup(7, "team-a");
     CompletableFuture<Long> ttl = new CompletableFuture<>();
     KeepAliveStream renewing =
-        new KeepAliveStream(group.endpoint(), client, id -> ttl, 10_000, new LeaderWatchdog());
+        new KeepAliveStream(group.endpoint(), client, id -> ttl, new LeaderWatchdog());
     renewing.open();
     long before = group.store.revision();
     renewing.onNext(LeaseKeepAliveRequest.newBuilder().setID(1).build());

@@ -9,6 +9,7 @@ import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.Context;
+import io.multiraft.node.etcd.transport.ReadBudget;
 import io.multiraft.node.etcd.transport.UnreadResponses;
 import io.multiraft.node.kv.KvCommand;
 import java.util.ArrayList;
@@ -38,7 +39,8 @@ class KvServiceReadsTest {
         .withValue(CallContext.GROUP, group.endpoint())
         .withValue(CallContext.EXECUTOR, forWorkers::add)
         .withValue(CallContext.SHORT_TASKS, Runnable::run)
-        .withValue(CallContext.UNREAD_RESPONSES, new UnreadResponses(Runnable::run))
+        .withValue(
+            CallContext.UNREAD_RESPONSES, new UnreadResponses(Runnable::run, ReadBudget.forHeap()))
         .run(inTxn ? this::readInTxn : this::read);
 
     assertThat(forWorkers).hasSize(tasks);

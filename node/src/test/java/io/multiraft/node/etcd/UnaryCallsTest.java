@@ -12,6 +12,7 @@ import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.multiraft.node.etcd.transport.ReadBudget;
 import io.multiraft.node.etcd.transport.UnreadResponses;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -76,7 +78,7 @@ class UnaryCallsTest {
                     CallContext.SHORT_TASKS,
                     Runnable::run,
                     CallContext.UNREAD_RESPONSES,
-                    new UnreadResponses(Runnable::run))
+                    new UnreadResponses(Runnable::run, ReadBudget.forHeap()))
                 .run(
                     () ->
                         calls.answerReadBySize(
@@ -158,5 +160,18 @@ class UnaryCallsTest {
           throw error;
         });
     assertThat(fatal).containsExactly(error);
+  }
+
+  @Test
+  void futureFailsAfterTheTimeoutOfARequest() {
+    CompletableFuture<Void> future = calls.withTimeout(new CompletableFuture<>());
+    for (long millis = 0; millis < 8_000; millis += calls.timeoutCheckMillis()) {
+      calls.expireCalls();
+    }
+    assertThat(future).isNotDone();
+
+    calls.expireCalls();
+
+    assertThatThrownBy(() -> future.getNow(null)).hasCauseInstanceOf(TimeoutException.class);
   }
 }

@@ -74,6 +74,11 @@ public final class ConnectionRegistry extends ServerTransportFilter {
   }
 
   private final ConcurrentMap<Addresses, ConnectionState> byAddresses = new ConcurrentHashMap<>();
+  private final ReadBudget readBudget;
+
+  public ConnectionRegistry(ReadBudget readBudget) {
+    this.readBudget = readBudget;
+  }
 
   /**
    * Registers a connection until it is closed.
@@ -115,7 +120,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
    * @param channels for forwarded calls; closed with the connection
    * @param leave makes the client reconnect after its current call
    */
-  public static LocalConnection openLocal(
+  public LocalConnection openLocal(
       Channel connection,
       ConnectionOrigin origin,
       FairExecutor executor,
@@ -135,7 +140,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
     return LocalConnection.of(services, state.addTo(Attributes.EMPTY));
   }
 
-  private static ConnectionState state(
+  private ConnectionState state(
       Channel connection,
       ConnectionOrigin origin,
       IncompleteRequests requests,
@@ -148,7 +153,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
         requests,
         executor,
         shortTasks,
-        new UnreadResponses(executor),
+        new UnreadResponses(executor, readBudget),
         new RequestMemoryLimit(StreamLimit.of(connection)),
         goAway,
         channels);

@@ -23,7 +23,11 @@ public final class UnreadResponses {
   /** Budget of writes; may be exceeded by one response. */
   public static final int MAX_WRITE_BYTES = 64 << 20;
 
+  /** A repeated read keeps its room unless its response has grown by more than this factor. */
+  private static final int MAX_GROWTH = 2;
+
   private final Executor executor;
+  private final ReadBudget nodeBudget;
   private final Map<Call, Runnable> waitingReads = new LinkedHashMap<>();
   private long smallBytes;
   private long readBytes;
@@ -31,8 +35,10 @@ public final class UnreadResponses {
 
   /**
    * @param executor where reads are repeated
+   * @param nodeBudget large reads need room there, too
    */
-  public UnreadResponses(Executor executor) {
+  public UnreadResponses(Executor executor, ReadBudget nodeBudget) {
+    this.nodeBudget = nodeBudget;
     this.executor = executor;
   }
 
@@ -50,6 +56,12 @@ public final class UnreadResponses {
      */
     public boolean reserveRead(int answerBytes, Runnable again) {
       synchronized (UnreadResponses.this) {
+        if (reservedReadBytes > 0) { // it has waited for the node's budget
+          if (answerBytes <= MAX_GROWTH * reservedReadBytes) {
+            return true;
+          }
+          releaseRead();
+        }
         if (ended || reserveSmall(answerBytes)) {
           return !ended;
         }
@@ -59,7 +71,7 @@ public final class UnreadResponses {
         }
         reservedReadBytes = answerBytes;
         readBytes += answerBytes;
-        return true;
+        return nodeBudget.acquire(this, answerBytes, () -> executor.execute(again));
       }
     }
 
@@ -92,14 +104,21 @@ public final class UnreadResponses {
       synchronized (UnreadResponses.this) {
         ended = true;
         smallBytes -= reservedSmallBytes;
-        readBytes -= reservedReadBytes;
         writeBytes -= reservedWriteBytes;
         reservedSmallBytes = 0;
-        reservedReadBytes = 0;
         reservedWriteBytes = 0;
         waitingReads.remove(this);
+        releaseRead();
       }
       retryNext();
+    }
+
+    private void releaseRead() {
+      if (reservedReadBytes > 0) {
+        readBytes -= reservedReadBytes;
+        reservedReadBytes = 0;
+        nodeBudget.release(this);
+      }
     }
   }
 

@@ -25,6 +25,7 @@ import io.multiraft.node.etcd.transport.ConnectionRegistry;
 import io.multiraft.node.etcd.transport.FairExecutor;
 import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.NodeChannels;
+import io.multiraft.node.etcd.transport.ReadBudget;
 import io.multiraft.node.etcd.transport.UnreadResponses;
 import io.multiraft.node.port.EventLoopGroups;
 import io.netty.channel.EventLoopGroup;
@@ -66,7 +67,7 @@ class ForwardedCallTest {
     private final CompletableFuture<Status> closed = new CompletableFuture<>();
 
     private final BlockingQueue<Runnable> workers = new LinkedBlockingQueue<>();
-    private final UnreadResponses unread = new UnreadResponses(Runnable::run);
+    private final UnreadResponses unread = new UnreadResponses(Runnable::run, ReadBudget.forHeap());
     private volatile Consumer<PutResponse> onResponse = response -> {};
 
     ClientPut(ClientChannels links) {

@@ -140,7 +140,9 @@ class HopCostMeasurement {
                         .set(ConnectionRegistry.ORIGIN, origin)
                         .set(ConnectionRegistry.EXECUTOR, turns)
                         .set(ConnectionRegistry.SHORT_TASKS, turns)
-                        .set(ConnectionRegistry.UNREAD_RESPONSES, new UnreadResponses(turns))
+                        .set(
+                            ConnectionRegistry.UNREAD_RESPONSES,
+                            new UnreadResponses(turns, ReadBudget.forHeap()))
                         .set(ConnectionRegistry.GO_AWAY, new GoAway(new EmbeddedChannel()))
                         .build();
                   }

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class UnreadResponsesTest {
   private static final int HALF = UnreadResponses.MAX_READ_BYTES / 2;
 
-  private final UnreadResponses unread = new UnreadResponses(Runnable::run);
+  private final ReadBudget node = new ReadBudget((long) ReadBudget.MIN_RESPONSES * HALF);
+  private final UnreadResponses unread = new UnreadResponses(Runnable::run, node);
   private final List<String> sent = new ArrayList<>();
 
   private UnreadResponses.Call read(String name, int answerBytes) {
@@ -80,5 +81,75 @@ class UnreadResponsesTest {
     assertThat(unread.new Call().reserveWrite(1)).isFalse();
     first.release();
     assertThat(sent).endsWith("one too many");
+  }
+
+  @Test
+  void largeReadsOfAllConnectionsWaitInOrder() {
+    List<UnreadResponses.Call> others = fillNode();
+    read("cancelled", HALF).release();
+    UnreadResponses.Call first = read("first", HALF);
+    read("second", HALF);
+    read("small", UnreadResponses.MAX_SMALL_RESPONSE_BYTES);
+    assertThat(sent).containsExactly("small");
+
+    others.get(0).release();
+    assertThat(sent).containsExactly("small", "first");
+    first.release();
+    assertThat(sent).containsExactly("small", "first", "second");
+  }
+
+  @Test
+  void clientsThatDoNotReadHoldUpOthersForALimitedTime() {
+    List<UnreadResponses.Call> stalled = fillNode();
+    UnreadResponses.Call waiting = read("waiting", HALF);
+    for (int i = 0; i < ReadBudget.MAX_TICKS; i++) {
+      assertThat(sent).isEmpty();
+      node.tick();
+    }
+    assertThat(sent).containsExactly("waiting");
+
+    waiting.release();
+    fillNode();
+    read("next", HALF);
+    stalled.forEach(UnreadResponses.Call::release);
+    assertThat(sent).as("their room is not freed twice").containsExactly("waiting");
+  }
+
+  @Test
+  void responseThatHasGrownMuchReservesAgain() {
+    List<UnreadResponses.Call> others = fillNode();
+    UnreadResponses.Call call = unread.new Call();
+    call.reserveRead(HALF - 1, () -> read(call, "grown", 2 * HALF));
+    others.forEach(UnreadResponses.Call::release);
+
+    read("next", HALF);
+    assertThat(sent).containsExactly("grown");
+    call.release();
+    assertThat(sent).containsExactly("grown", "next");
+  }
+
+  @Test
+  void singleKeysPassLongListsUpToTwiceTheBudget() {
+    fillNode();
+    read("list", HALF);
+    for (int i = 0; i < 20; i++) {
+      read(onOtherConnection(), "key", ReadBudget.MAX_PREFERRED_BYTES);
+    }
+
+    assertThat(sent).containsOnly("key").hasSize(8);
+  }
+
+  private UnreadResponses.Call onOtherConnection() {
+    return new UnreadResponses(Runnable::run, node).new Call();
+  }
+
+  /** With responses on other connections, each larger than the whole budget. */
+  private List<UnreadResponses.Call> fillNode() {
+    List<UnreadResponses.Call> calls = new ArrayList<>();
+    for (int i = 0; i < ReadBudget.MIN_RESPONSES; i++) {
+      calls.add(onOtherConnection());
+      assertThat(calls.get(i).reserveRead(100 * HALF, () -> {})).isTrue();
+    }
+    return calls;
   }
 }

@@ -1,0 +1,96 @@
+package io.multiraft.node.etcd.transport;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Limits the large responses to reads that all connections of a node hold. When many clients list
+ * at once, they are encoded faster than the network takes them. Further reads wait, in order.
+ * Thread-safe.
+ */
+public final class ReadBudget {
+  /** The interval at which {@link #tick} must be called. */
+  public static final int TICK_MILLIS = 1_000;
+
+  /** Then a response no longer counts, so that clients that do not read only delay the others. */
+  static final int MAX_TICKS = 5;
+
+  /** So many responses fit whatever their size, so that one does not hold up all others. */
+  static final int MIN_RESPONSES = 4;
+
+  /** Any one key fits. Such responses pass the queue until twice the budget is used. */
+  static final int MAX_PREFERRED_BYTES = 2 << 20;
+
+  private record Waiter(long bytes, Runnable onGranted) {}
+
+  private record Grant(long bytes, long endTick) {}
+
+  private final long maxBytes;
+  private final Map<Object, Waiter> waiting = new LinkedHashMap<>();
+  private final Map<Object, Grant> granted = new HashMap<>();
+  private long grantedBytes;
+  private long ticks;
+
+  /**
+   * @param maxBytes reads wait while this much is granted
+   */
+  ReadBudget(long maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  /** An eighth of the heap's size, which is also Java's limit for the buffers outside of it. */
+  public static ReadBudget forHeap() {
+    return new ReadBudget(Runtime.getRuntime().maxMemory() / 8);
+  }
+
+  /**
+   * Takes room for the response of a call, or returns false and queues it.
+   *
+   * @param onGranted runs once a queued call has its room; must not block
+   */
+  synchronized boolean acquire(Object call, int responseBytes, Runnable onGranted) {
+    long bytes = Math.min(responseBytes, maxBytes / MIN_RESPONSES);
+    if (grantedBytes >= (responseBytes <= MAX_PREFERRED_BYTES ? 2 * maxBytes : maxBytes)) {
+      waiting.put(call, new Waiter(bytes, onGranted));
+      return false;
+    }
+    grant(call, bytes);
+    return true;
+  }
+
+  /** Frees the call's room, or its place in the queue, if it has any. */
+  void release(Object call) {
+    List<Runnable> next = new ArrayList<>();
+    synchronized (this) {
+      waiting.remove(call);
+      Grant ended = granted.remove(call);
+      grantedBytes -= ended == null ? 0 : ended.bytes();
+      while (grantedBytes < maxBytes && !waiting.isEmpty()) {
+        Object oldest = waiting.keySet().iterator().next();
+        Waiter waiter = waiting.remove(oldest);
+        grant(oldest, waiter.bytes());
+        next.add(waiter.onGranted());
+      }
+    }
+    next.forEach(Runnable::run);
+  }
+
+  private void grant(Object call, long bytes) {
+    granted.put(call, new Grant(bytes, ticks + MAX_TICKS));
+    grantedBytes += bytes;
+  }
+
+  /** Frees the room of responses that have had it for too long. */
+  public void tick() {
+    List<Object> expired;
+    synchronized (this) {
+      ticks++;
+      expired =
+          granted.keySet().stream().filter(call -> granted.get(call).endTick() <= ticks).toList();
+    }
+    expired.forEach(this::release);
+  }
+}
