@@ -8,14 +8,11 @@ import io.multiraft.node.client.ClientConfig;
 import io.multiraft.node.client.RaftClient;
 import io.multiraft.node.client.RaftClientException;
 import io.multiraft.node.client.RaftClientException.Kind;
-import io.multiraft.node.wire.Frame;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.Frames;
 import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.Hello;
-import io.multiraft.node.wire.RaftFrameEncoder;
 import io.multiraft.node.wire.RequestFrame;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,15 +104,11 @@ class RaftClientTest {
       socket.setSoTimeout(60_000);
       socket
           .getOutputStream()
-          .write(bytes(RequestFrame.hello(Hello.ofClient(FrameLimits.DEFAULT))));
+          .write(Frames.encode(RequestFrame.hello(Hello.ofClient(FrameLimits.DEFAULT))));
       assertThat(socket.getInputStream().read()).as("the hello is answered").isNotNegative();
       nodes.stop(1); // although this client does not leave
-      assertThat(socket.getInputStream().readAllBytes()).endsWith(bytes(GoAwayFrame.of(0)));
+      assertThat(socket.getInputStream().readAllBytes()).endsWith(Frames.encode(GoAwayFrame.of(0)));
     }
-  }
-
-  private static byte[] bytes(Frame frame) {
-    return ByteBufUtil.getBytes(RaftFrameEncoder.encode(UnpooledByteBufAllocator.DEFAULT, frame));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.Frames;
 import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.GroupInfo;
 import io.multiraft.node.wire.Hello;
@@ -21,7 +22,6 @@ import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -37,6 +37,7 @@ import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -133,9 +134,7 @@ class RaftClientOutcomeTest {
   }
 
   private static void send(ResponseFrame answer, Socket to) throws IOException {
-    ByteBuf bytes = RaftFrameEncoder.encode(ByteBufAllocator.DEFAULT, answer);
-    bytes.readBytes(to.getOutputStream(), bytes.readableBytes());
-    bytes.release();
+    to.getOutputStream().write(Frames.encode(answer));
   }
 
   private ResponseFrame answer(RequestFrame request, RaftFrameDecoder decoder) {
@@ -194,6 +193,25 @@ class RaftClientOutcomeTest {
                 : code(request, ResultCode.OK);
     assertThat(append("dropped").get(60, TimeUnit.SECONDS)).isEmpty();
     assertThat(writes).hasValue(3);
+  }
+
+  @Test
+  void retriedWritesKeepTheirOrder() throws Exception {
+    List<String> received = new CopyOnWriteArrayList<>();
+    leader =
+        request -> {
+          received.add(new String(request.entries().get(0).payload(), UTF_8));
+          if (received.size() < 3) {
+            return code(
+                RequestFrame.ofClient(request.type(), 7, 1_000, List.of()),
+                ResultCode.OK); // to no request
+          }
+          return received.size() == 3 ? GoAwayFrame.of(0) : code(request, ResultCode.OK);
+        };
+
+    CompletableFuture.allOf(append("a"), append("b"), append("c")).get(60, TimeUnit.SECONDS);
+
+    assertThat(received).containsExactly("a", "b", "c", "a", "b", "c");
   }
 
   @Test

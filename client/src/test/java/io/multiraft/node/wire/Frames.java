@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Frames through the real handlers, without a socket. */
-final class Frames {
+public final class Frames {
   private Frames() {}
 
   /** A connection's receiving side. */
@@ -41,7 +41,7 @@ final class Frames {
     return frames.get(0);
   }
 
-  static byte[] encode(Frame frame) {
+  public static byte[] encode(Frame frame) {
     ByteBuf out = RaftFrameEncoder.encode(UnpooledByteBufAllocator.DEFAULT, frame);
     byte[] bytes = bytes(out);
     out.release();

@@ -15,6 +15,7 @@ import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.Frames;
 import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.MessageType;
@@ -24,10 +25,14 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.epoll.Epoll;
+import io.netty.util.concurrent.Future;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -38,10 +43,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 @Execution(ExecutionMode.CONCURRENT)
@@ -223,11 +231,48 @@ class OutgoingRaftConnectionTest {
       }
       try (Socket socket = acceptFirstRequest(server)) {
         readExtendedFrame(socket);
-        socket.getOutputStream().write(bytes(GoAwayFrame.of(SentRequests.ID_STEP)));
+        socket.getOutputStream().write(Frames.encode(GoAwayFrame.of(SentRequests.ID_STEP)));
         assertThat(socket.getInputStream().read()).as("closed").isEqualTo(-1);
       }
       assertThat(handled.outcome).isCompletedWithValue("failed, surely not sent: false");
       assertThat(dropped.outcome).isCompletedWithValue("failed, surely not sent: true");
+    }
+  }
+
+  /** Else a peer that refuses this node would get a handshake for each of its heartbeats. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void signOfLifeEndsTheBackoffOnlyIfThePeerWasUnreachable(boolean reachable) throws Exception {
+    AtomicInteger attempts = new AtomicInteger();
+    try (SocketTransport sockets = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(
+                new ForwardingTransport(new StoppedClock(sockets)) {
+                  @Override
+                  public Future<Channel> connect(
+                      EventLoop loop, String host, int port, ChannelHandler initializer) {
+                    attempts.incrementAndGet();
+                    return reachable
+                        ? super.connect(loop, host, port, initializer)
+                        : loop.newFailedFuture(new ConnectException("refused"));
+                  }
+                },
+                peering,
+                RandomGenerator::getDefault);
+        ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      String endpoint = "127.0.0.1:" + server.getLocalPort();
+      Once request = new Once();
+      connections.send(endpoint, Optional.of(peer), 7, vote(), request);
+      if (reachable) {
+        server.setSoTimeout(PATIENCE_MILLIS);
+        server.accept().close();
+      }
+      request.outcome.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+
+      connections.connectNow(endpoint);
+      sockets.nextLoop().submit(() -> {}).get();
+
+      assertThat(attempts).hasValue(reachable ? 1 : 2);
     }
   }
 
@@ -282,13 +327,6 @@ class OutgoingRaftConnectionTest {
     }
   }
 
-  private static byte[] bytes(ResponseFrame frame) {
-    EmbeddedChannel encoder = new EmbeddedChannel(new RaftFrameEncoder(1 << 20));
-    encoder.writeOutbound(frame);
-    ByteBuf bytes = encoder.readOutbound();
-    return ByteBufUtil.getBytes(bytes);
-  }
-
   /** A NuRaft leader is silent while nothing is asked of it; a command takes a while to commit. */
   @Test
   void idleNuRaftServerHasTimeToAnswer() throws Exception {
@@ -302,16 +340,16 @@ class OutgoingRaftConnectionTest {
       connections.send(endpoint, Optional.empty(), 0, vote(), first);
       try (Socket socket = server.accept()) {
         assertThat(readFrame(socket)).isEqualTo(PING_CODE);
-        socket.getOutputStream().write(bytes(ResponseFrame.to(vote(), 2, 0, 0, false)));
+        socket.getOutputStream().write(Frames.encode(ResponseFrame.to(vote(), 2, 0, 0, false)));
         assertThat(readFrame(socket)).isEqualTo(VOTE_CODE);
-        socket.getOutputStream().write(bytes(ResponseFrame.to(vote(), 2, 1, 0, true)));
+        socket.getOutputStream().write(Frames.encode(ResponseFrame.to(vote(), 2, 1, 0, true)));
         assertThat(first.outcome.get(60, TimeUnit.SECONDS)).isEqualTo("answered");
         Thread.sleep(11_000);
         Once second = new Once();
         connections.send(endpoint, Optional.empty(), 0, vote(), second);
         assertThat(readFrame(socket)).isEqualTo(VOTE_CODE);
         Thread.sleep(1_500);
-        socket.getOutputStream().write(bytes(ResponseFrame.to(vote(), 2, 1, 0, true)));
+        socket.getOutputStream().write(Frames.encode(ResponseFrame.to(vote(), 2, 1, 0, true)));
         assertThat(second.outcome.get(60, TimeUnit.SECONDS)).isEqualTo("answered");
       }
     }

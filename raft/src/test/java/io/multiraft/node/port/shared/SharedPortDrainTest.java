@@ -5,17 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.multiraft.node.port.SocketTransport;
 import io.multiraft.node.port.TrustedProxies;
 import io.multiraft.node.wire.FrameLimits;
+import io.multiraft.node.wire.Frames;
 import io.multiraft.node.wire.GoAwayFrame;
 import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RaftFrameDecoder;
-import io.multiraft.node.wire.RaftFrameEncoder;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -94,11 +92,7 @@ class SharedPortDrainTest {
   }
 
   private static void send(Socket client, RequestFrame request) throws IOException {
-    client
-        .getOutputStream()
-        .write(
-            ByteBufUtil.getBytes(
-                RaftFrameEncoder.encode(UnpooledByteBufAllocator.DEFAULT, request)));
+    client.getOutputStream().write(Frames.encode(request));
   }
 
   private ResponseFrame receive(Socket client) throws IOException {
