@@ -98,7 +98,7 @@ final class GroupLocator implements AutoCloseable {
     Search search;
     synchronized (this) {
       Search known = searches.get(group);
-      if (known != null && !known.isSuspect && !known.isExpired()) {
+      if (known != null && !known.isExpired()) {
         return known.location;
       }
       Optional<Location> fallback =
@@ -233,11 +233,10 @@ final class GroupLocator implements AutoCloseable {
       return location.getNow(null) instanceof Location.Node at && at.address().equals(node);
     }
 
-    /** Whether the search failed and must be repeated. */
+    /** Whether the search must be repeated. */
     boolean isExpired() {
-      return location.isDone()
-          && !(location.join() instanceof Location.Node)
-          && System.nanoTime() - finishedNanos > NOT_FOUND_CACHE_NANOS;
+      boolean failed = location.isDone() && !(location.join() instanceof Location.Node);
+      return isSuspect || (failed && System.nanoTime() - finishedNanos > NOT_FOUND_CACHE_NANOS);
     }
 
     void ask(List<InetSocketAddress> addresses, Throwable failure) {

@@ -83,7 +83,7 @@ public final class ConnectionDrain {
   private void sendGoAway(CompletableFuture<Void> done) {
     if (goAwayEnabled) {
       goAwaySent = true;
-      responses.run(); // later ones are not read
+      responses.run(); // first: the other end reads nothing after go_away
 
       channel.writeAndFlush(GoAwayFrame.of(lastRequestId));
     } else {
