@@ -38,9 +38,14 @@ class KeyTreeTest {
 
   @Test
   void equalsASortedMapAfterMixedChanges() {
-    for (int i = 0; i < 3 * KEYS; i++) {
-      addOrRemove(random.nextInt(KEYS));
-      assertEqualsModelAt(random.nextInt(KEYS));
+    for (int run = 0; run < 2_000; run++) {
+      int first = random.nextInt(KEYS);
+      boolean adds = random.nextBoolean();
+      IntStream.range(first, first + random.nextInt(300))
+          .filter(number -> model.containsKey(number) != adds)
+          .forEach(this::addOrRemove);
+      assertEqualsModelAt(first);
+      assertThat(model.keySet()).allMatch(number -> tree.find(key(number)) != null);
     }
   }
 
