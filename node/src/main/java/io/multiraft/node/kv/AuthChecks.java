@@ -48,9 +48,7 @@ public final class AuthChecks {
   }
 
   private void requireWrite(ByteString key, ByteString rangeEnd) throws KvException {
-    if (client.isPresent() || auth.isEnabled()) { // else no range needs to be built
-      require(mayWrite(KeyRange.of(key, rangeEnd)));
-    }
+    require(mayWrite(KeyRange.of(key, rangeEnd)));
   }
 
   private boolean mayWrite(KeyRange keys) throws KvException {
