@@ -75,13 +75,10 @@ func dial(secure *tls.Config, servers ...string) (*clientv3.Client, error) {
 
 // awaitLeaders returns once every server answers a linearizable read of every group.
 func (c *client) awaitLeaders() error {
-	return inParallel(groupsAtOnce, func(first int) error {
-		for group := first; group < len(c.groups); group += groupsAtOnce {
-			named := c.groups[group]
-			err := inParallel(len(c.each), func(server int) error { return awaitRead(named, c.each[server]) })
-			if err != nil {
-				return fmt.Errorf("a server does not answer for group %d: %w", group, err)
-			}
+	return forEach(len(c.groups), groupsAtOnce, func(group int) error {
+		err := inParallel(len(c.each), func(server int) error { return awaitRead(c.groups[group], c.each[server]) })
+		if err != nil {
+			return fmt.Errorf("a server does not answer for group %d: %w", group, err)
 		}
 		return nil
 	})
@@ -119,7 +116,6 @@ func (c *client) putIf(group int, key, value string, minVersion int64) error {
 }
 
 // watch replaces the open watches by so many, of prefixes in the first group that nobody writes.
-// Each has a stream of its own, as if it came from another program.
 func (c *client) watch(count int) error {
 	if c.endWatches != nil {
 		c.endWatches()
@@ -127,14 +123,23 @@ func (c *client) watch(count int) error {
 	var open context.Context
 	open, c.endWatches = context.WithCancel(c.groups[0])
 	return inParallel(count, func(number int) error {
-		prefix := fmt.Sprintf("idle-%06d/", number)
-		ownStream := metadata.AppendToOutgoingContext(open, "stream", prefix)
-		first := <-c.all.Watch(ownStream, prefix, clientv3.WithPrefix(), clientv3.WithCreatedNotify())
-		if !first.Created || first.Canceled {
-			return fmt.Errorf("no watch of %s: %v", prefix, first.Err())
-		}
-		return nil
+		_, err := c.openWatch(ownStream(open, number), fmt.Sprintf("idle-%06d/", number))
+		return err
 	})
+}
+
+// openWatch returns once the server has created the watch.
+func (c *client) openWatch(ctx context.Context, prefix string) (clientv3.WatchChan, error) {
+	events := c.all.Watch(ctx, prefix, clientv3.WithPrefix(), clientv3.WithCreatedNotify())
+	if first := <-events; !first.Created || first.Canceled {
+		return nil, fmt.Errorf("no watch of %s: %v", prefix, first.Err())
+	}
+	return events, nil
+}
+
+// ownStream gives a watch a stream of its own, as if it came from another program.
+func ownStream(ctx context.Context, number int) context.Context {
+	return metadata.AppendToOutgoingContext(ctx, "stream", strconv.Itoa(number))
 }
 
 func (c *client) get(group int, key string) (version int64, value []byte, err error) {
@@ -168,6 +173,18 @@ func (c *client) compact() error {
 		c.compacted[group] = response.Header.Revision
 		_, err = c.all.Compact(c.groups[group], c.compacted[group], clientv3.WithCompactPhysical())
 		return err
+	})
+}
+
+// forEach works on the numbers below count, on so many at once.
+func forEach(count, atOnce int, work func(int) error) error {
+	return inParallel(atOnce, func(first int) error {
+		for number := first; number < count; number += atOnce {
+			if err := work(number); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }
 

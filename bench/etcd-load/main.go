@@ -4,7 +4,7 @@
 //
 // It takes the commands of io.multiraft.bench.load.Load on its standard input, and answers alike.
 // In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
-// watches open.
+// watches open. "step" does the next step with a large store; after the last, its answer is empty.
 package main
 
 import (
@@ -58,9 +58,10 @@ func serve(args []string, files transport.TLSInfo) error {
 		return err
 	}
 	load := &workload{store: client, groups: groups}
+	large := &largeStore{client: client}
 	lines := bufio.NewScanner(input)
 	for lines.Scan() && lines.Text() != "quit" {
-		if answer, err := execute(client, load, lines.Text()); err != nil {
+		if answer, err := execute(client, load, large, lines.Text()); err != nil {
 			fmt.Println("error", strings.ReplaceAll(err.Error(), "\n", "; "))
 		} else {
 			fmt.Println("ok", answer)
@@ -69,12 +70,14 @@ func serve(args []string, files transport.TLSInfo) error {
 	return lines.Err()
 }
 
-func execute(client *client, load *workload, line string) (string, error) {
+func execute(client *client, load *workload, large *largeStore, line string) (string, error) {
 	switch line {
 	case "ready":
 		return "", client.awaitLeaders()
 	case "compact":
 		return "", client.compact()
+	case "step":
+		return large.nextStep()
 	case "verify":
 		return strconv.Itoa(len(load.slots)), load.verify()
 	}

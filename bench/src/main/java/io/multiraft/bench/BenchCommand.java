@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             + " tables in Markdown.")
 public final class BenchCommand implements Callable<Integer> {
   private static final String COLD_START = "cold-start";
+  private static final String LARGE_STORE = "large-store";
   private static final List<String> TLS_SYSTEMS = List.of("multiraft", "etcd");
 
   @Option(
@@ -40,7 +41,7 @@ public final class BenchCommand implements Callable<Integer> {
           "Only these workloads: one-1, one-64, one-512, one-1024 (puts to one group, with so many"
               + " outstanding), gets-1, gets-64, gets-512, lists-64, txns-1, txns-64, watches-64 (puts with"
               + " 2,000 idle watches), hundred-512, thousand-1024 (for multiraft only when named here),"
-              + " cold-start (the first minute of new servers).")
+              + " cold-start (the first minute of new servers), large-store (500,000 keys; only when named here).")
   private List<String> only = List.of();
 
   @Option(
@@ -60,7 +61,8 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Number of rounds for each system and workload, and of starts for cold-start.")
+      description =
+          "Number of rounds for each system and workload, and of starts for cold-start and large-store.")
   private Integer rounds;
 
   @Option(names = "--millis", paramLabel = "N", description = "Duration of a round.")
@@ -134,13 +136,16 @@ public final class BenchCommand implements Callable<Integer> {
     Plan plan =
         new Plan(
             sheets(),
-            starts(),
+            only.isEmpty() || only.contains(COLD_START) ? starts() : 0,
+            only.contains(LARGE_STORE) ? starts() : 0,
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
             millis != null ? millis : 1_000,
             warmUpMillis != null ? warmUpMillis : quick ? 10_000 : 25_000,
             serverOptions(directory));
-    if (plan.sections().isEmpty() && plan.coldStarts().isEmpty()) {
+    if (plan.sections().isEmpty()
+        && plan.coldStarts().isEmpty()
+        && plan.largeStoreTurns().isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
           "none of --systems %s does any of --only %s"
@@ -181,9 +186,7 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private int starts() {
-    if (!only.isEmpty() && !only.contains(COLD_START)) {
-      return 0;
-    }
+
     return rounds != null ? rounds : quick ? 1 : 3;
   }
 
@@ -201,7 +204,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   private List<Sheet> sheets() {
     List<String> names = new ArrayList<>(Sheet.ALL.stream().map(Sheet::name).toList());
-    names.add(COLD_START);
+    names.addAll(List.of(COLD_START, LARGE_STORE));
     check("--only", only, names);
     return Sheet.chosen(only);
   }

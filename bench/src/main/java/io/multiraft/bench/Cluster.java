@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 /** One system at work: three servers and a load. */
 final class Cluster implements AutoCloseable {
   private static final int LIMIT_SECONDS = 90;
+  private static final int STEP_LIMIT_SECONDS = 600;
   private static final int POLL_MILLIS = 20;
   private static final int REST_MILLIS = 250;
   private static final int MAX_REST_LOOKS = 20;
@@ -143,6 +144,14 @@ final class Cluster implements AutoCloseable {
       throws IOException, InterruptedException {
     String line = "run " + request + " " + outstanding + " " + millis;
     return RoundResult.parse(load.command(line, millis / 1_000 + LIMIT_SECONDS, servers::obstacle));
+  }
+
+  /** Does the next step of the work with a large store; empty after the last one. */
+  Optional<Finding.Step> nextStep() throws IOException, InterruptedException {
+    String line = load.command("step", STEP_LIMIT_SECONDS, servers::obstacle);
+    return line.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Finding.Step.parse(kind, line, largestServer().residentBytes()));
   }
 
   private static long cpuNanos(List<ProcessStats> all) {

@@ -12,6 +12,7 @@ import java.util.List;
   @JsonSubTypes.Type(value = Finding.Started.class, name = "started"),
   @JsonSubTypes.Type(value = Finding.Round.class, name = "round"),
   @JsonSubTypes.Type(value = Finding.ColdStart.class, name = "cold-start"),
+  @JsonSubTypes.Type(value = Finding.Step.class, name = "step"),
   @JsonSubTypes.Type(value = Finding.Failure.class, name = "failure")
 })
 sealed interface Finding {
@@ -65,6 +66,36 @@ sealed interface Finding {
   record ColdStart(SystemKind system, long readyMillis, List<RoundResult> stretches)
       implements Finding {
     static final int STRETCH_SECONDS = 10;
+  }
+
+  /**
+   * One step of the work with a large store.
+   *
+   * @param longestPutNanos of another client, which put a key again and again meanwhile, until its
+   *     watch had the event
+   * @param failedPuts of that client
+   * @param residentBytes of the largest server afterwards
+   */
+  record Step(
+      SystemKind system,
+      String title,
+      long nanos,
+      long longestPutNanos,
+      long failedPuts,
+      long residentBytes)
+      implements Finding {
+
+    /** Reads the answer of {@code etcd-load}. */
+    static Step parse(SystemKind system, String line, long residentBytes) {
+      String[] words = line.split(" ", 4);
+      return new Step(
+          system,
+          words[3],
+          Long.parseLong(words[0]),
+          Long.parseLong(words[1]),
+          Long.parseLong(words[2]),
+          residentBytes);
+    }
   }
 
   /** A system could not be measured, or not to the end. */

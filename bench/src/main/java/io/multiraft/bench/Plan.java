@@ -5,11 +5,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What a run does.
  *
  * @param starts how often new servers of each system are measured; 0 for never
+ * @param largeStores how often each system does the work with a large store
  * @param rounds of each system and sheet
  * @param millis of a round
  * @param warmUpMillis of a Java system with one group, for each kind of request; unmeasured
@@ -17,6 +19,7 @@ import java.util.stream.Collectors;
 record Plan(
     List<Sheet> sheets,
     int starts,
+    int largeStores,
     List<SystemKind> systems,
     int rounds,
     int millis,
@@ -88,16 +91,30 @@ record Plan(
    * turn is short. Only the last is followed for a minute, and only Multiraft changes that long.
    */
   List<Start> coldStarts() {
-    List<SystemKind> compared = systems.stream().filter(Sheet.ETCD_API::contains).toList();
+
     List<Start> all = new ArrayList<>();
     for (int left = starts; left > 0; left--) {
-      List<SystemKind> turns = new ArrayList<>(compared);
-      Collections.rotate(turns, left);
-      for (SystemKind system : turns) {
+      for (SystemKind system : serverTurns(left)) {
         boolean isFollowed = left == 1 && system == SystemKind.MULTIRAFT;
         all.add(new Start(system, isFollowed ? MINUTE_SECONDS : COMPARED_SECONDS));
       }
     }
     return all;
+  }
+
+  /** The systems that work with a large store, one after the other. */
+  List<SystemKind> largeStoreTurns() {
+    return IntStream.range(0, largeStores)
+        .mapToObj(this::serverTurns)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** The servers for etcd's clients. Each round another one begins. */
+  private List<SystemKind> serverTurns(int round) {
+    List<SystemKind> turns = new ArrayList<>(systems);
+    turns.retainAll(Sheet.ETCD_API);
+    Collections.rotate(turns, round);
+    return turns;
   }
 }

@@ -27,6 +27,7 @@ final class Report {
         List.of(SystemKind.LIBRARY, SystemKind.SINGLE, SystemKind.JRAFT, SystemKind.RATIS));
     report.manyGroups();
     report.coldStarts();
+    report.largeStore();
     report.costs();
     report.servers();
     report.out.append(Overhead.table(results));
@@ -99,7 +100,11 @@ final class Report {
     long failures = rounds.stream().mapToLong(RoundResult::failures).sum();
     return text(
             "%,.0f", Results.median(rounds.stream().mapToDouble(RoundResult::requestsPerSecond)))
-        + (failures == 0 ? "" : format(" (%,d failed)", failures));
+        + failed(failures);
+  }
+
+  private static String failed(long count) {
+    return count == 0 ? "" : format(" (%,d failed)", count);
   }
 
   private String latency(Sheet sheet, SystemKind system) {
@@ -156,6 +161,41 @@ final class Report {
       }
     }
     line("");
+  }
+
+  /** Medians over the turns of each system. */
+  private void largeStore() {
+    List<Finding.Step> all = results.all(Finding.Step.class);
+    List<SystemKind> systems = all.stream().map(Finding.Step::system).distinct().sorted().toList();
+    if (systems.isEmpty()) {
+      return;
+    }
+    List<String> header = new ArrayList<>(List.of("a large store"));
+    systems.forEach(
+        system -> header.addAll(List.of(system.title() + ", s", "longest put, s", "memory, MiB")));
+    header(1, header);
+    for (String title : all.stream().map(Finding.Step::title).distinct().toList()) {
+      List<String> cells = new ArrayList<>(List.of(title));
+      for (SystemKind system : systems) {
+        cells.addAll(
+            cells(
+                all.stream()
+                    .filter(s -> s.system() == system && s.title().equals(title))
+                    .toList()));
+      }
+      row(cells);
+    }
+    line("");
+  }
+
+  private static List<String> cells(List<Finding.Step> turns) {
+    Function<ToDoubleFunction<Finding.Step>, OptionalDouble> median =
+        figure -> Results.median(turns.stream().mapToDouble(figure));
+    return List.of(
+        text("%.2f", median.apply(step -> step.nanos() / 1e9)),
+        text("%.2f", median.apply(step -> step.longestPutNanos() / 1e9))
+            + failed(turns.stream().mapToLong(Finding.Step::failedPuts).sum()),
+        text("%,.0f", median.apply(step -> step.residentBytes() / (double) (1 << 20))));
   }
 
   /** What a request costs, where the medians above come from. */

@@ -60,6 +60,9 @@ final class Runner {
       run(section);
     }
     runColdStarts();
+    for (SystemKind kind : plan.largeStoreTurns()) {
+      attempt(kind, "large store", () -> measureLargeStore(kind));
+    }
   }
 
   void runColdStarts() throws IOException, InterruptedException {
@@ -98,15 +101,15 @@ final class Runner {
     }
   }
 
-  private interface Step {
+  private interface Action {
     void run() throws IOException, InterruptedException;
   }
 
   /** Returns whether it went well; if not, the results say why. */
-  private boolean attempt(SystemKind kind, String work, Step step)
+  private boolean attempt(SystemKind kind, String work, Action action)
       throws IOException, InterruptedException {
     try {
-      step.run();
+      action.run();
       return true;
     } catch (IOException | RuntimeException e) {
       say("%s, %s: failed: %s", kind.title(), work, e.getMessage());
@@ -201,6 +204,22 @@ final class Runner {
         stretches.add(cluster.load(Request.PUT, COLD_OUTSTANDING, seconds * 1_000));
       }
       results.add(new Finding.ColdStart(kind, cluster.startMillis(), stretches));
+    }
+  }
+
+  private void measureLargeStore(SystemKind kind) throws IOException, InterruptedException {
+    try (Cluster cluster = start(kind, 1)) {
+      for (var next = cluster.nextStep(); next.isPresent(); next = cluster.nextStep()) {
+        Finding.Step step = next.get();
+        results.add(step);
+        say(
+            "%s, %s: %d ms, longest put %d ms",
+            kind.title(),
+            step.title(),
+            step.nanos() / 1_000_000,
+            step.longestPutNanos() / 1_000_000);
+        cluster.rest();
+      }
     }
   }
 

@@ -42,9 +42,17 @@ class PlanTest {
             "ETCD 20", "MULTIRAFT 20", "MULTIRAFT 20", "ETCD 20", "ETCD 20", "MULTIRAFT 60");
   }
 
+  @Test
+  void largeStoresTakeTurns() {
+    assertThat(plan(2).largeStoreTurns())
+        .map(Enum::name)
+        .containsExactly("MULTIRAFT", "ETCD", "ETCD", "MULTIRAFT");
+  }
+
   private static Plan plan(int starts) {
     return new Plan(
         Sheet.ALL,
+        starts,
         starts,
         List.of(SystemKind.values()),
         1,

@@ -74,6 +74,22 @@ class ResultsTest {
   }
 
   @Test
+  void stepsHaveMediansAndKeepTheirOrder() throws Exception {
+    results.add(Finding.Step.parse(SystemKind.ETCD, "9000000000 100000000 1 put all", 1 << 20));
+    results.add(Finding.Step.parse(SystemKind.ETCD, "1000000000 10000000 0 compact", 1 << 20));
+    results.add(Finding.Step.parse(SystemKind.MULTIRAFT, "2000000000 0 0 put all", 5 << 20));
+    results.add(Finding.Step.parse(SystemKind.ETCD, "7000000000 300000000 2 put all", 3 << 20));
+
+    assertThat(Report.of(Results.open(directory.resolve("results.json"))))
+        .contains("| a large store | Multiraft, s | longest put, s | memory, MiB | etcd, s |")
+        .contains(
+            """
+            | put all | 2.00 | 0.00 | 5 | 8.00 | 0.20 (3 failed) | 2 |
+            | compact |  |  |  | 1.00 | 0.01 | 1 |
+            """);
+  }
+
+  @Test
   void manyGroupsAreComparedWithOneThatHasAsManyOutstanding() throws Exception {
     for (Sheet sheet : Sheet.ALL) {
       long requests = sheet.groups() == 1 ? 100L * sheet.outstanding() : 25_600;

@@ -1,0 +1,236 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+)
+
+const (
+	storePrefix     = "store/"
+	probeKey        = "probe"
+	storeKeys       = 500_000
+	leasedKeys      = 20_000
+	watchedKeys     = 5_000
+	putsPerWatch    = 20
+	readersAtOnce   = 12
+	keysPerTxn      = 100
+	keysPerPage     = 500
+	pages           = 40
+	resumedWatches  = 500
+	txnsAtOnce      = 8
+	requestsAtOnce  = 64
+	leaseTTLSeconds = 3600
+)
+
+// largeStore takes the first group from no keys to many and back. Each step needs those before it,
+// and checks its responses.
+type largeStore struct {
+	client *client
+
+	// filled is the revision at which all keys were there.
+	filled    int64
+	leases    []clientv3.LeaseID
+	stepsDone int
+}
+
+// nextStep returns the line of its result, or nothing if all steps are done.
+func (s *largeStore) nextStep() (string, error) {
+	left := s.steps()[s.stepsDone:]
+	if len(left) == 0 {
+		return "", nil
+	}
+	s.stepsDone++
+	ctx, endWatches := context.WithCancel(s.client.groups[0])
+	defer endWatches()
+	events, err := s.client.openWatch(ctx, probeKey)
+	if err != nil {
+		return "", err
+	}
+	seen, err := left[0].measure(ctx, func() error { return s.probe(ctx, events) })
+	return seen.line(left[0].title), err
+}
+
+// probe puts a key and waits for its event.
+func (s *largeStore) probe(ctx context.Context, events clientv3.WatchChan) error {
+	response, err := s.client.all.Put(ctx, probeKey, "")
+	if err != nil {
+		return err
+	}
+	return awaitEvent(events, func(event *clientv3.Event) bool { return event.Kv.ModRevision == response.Header.Revision })
+}
+
+func awaitEvent(events clientv3.WatchChan, isLast func(*clientv3.Event) bool) error {
+	for response := range events {
+		if slices.ContainsFunc(response.Events, isLast) {
+			return nil
+		}
+	}
+	return errors.New("a watch has ended")
+}
+
+// awaitEvents receives so many events.
+func awaitEvents(events clientv3.WatchChan, count int) error {
+	return awaitEvent(events, func(*clientv3.Event) bool { count--; return count == 0 })
+}
+
+func (s *largeStore) steps() []step {
+	compact := func(context.Context) error { return s.client.compact() }
+	return []step{
+		{"put 500,000 keys, 100 in a transaction", s.fill},
+		{"put nine tenths again", func(ctx context.Context) error { return s.put(ctx, storeKeys/10, storeKeys) }},
+		{"resume 500 watches of the other tenth", s.resumeWatches},
+		{"compact", compact},
+		{"list 40 pages of 500 keys", s.listPages},
+		{"12 clients get the key that changed last", func(ctx context.Context) error {
+			return inParallel(readersAtOnce, func(int) error { return s.getNewest(ctx) })
+		}},
+		{"save a snapshot", s.saveSnapshot},
+		{"watch 5,000 keys, and put each 20 times", s.putWatched},
+		{"grant leases for 20,000 keys", s.grantLeases},
+		{"renew these leases", s.renewLeases},
+		{"delete all keys, a tenth at a time", s.deleteAll},
+		{"compact again", compact},
+	}
+}
+
+func storeKey(number int) string {
+	return fmt.Sprintf("%s%09d", storePrefix, number)
+}
+
+func (s *largeStore) fill(ctx context.Context) error {
+	if err := s.put(ctx, 0, storeKeys); err != nil {
+		return err
+	}
+	response, err := s.client.all.Get(ctx, storePrefix, clientv3.WithPrefix(), clientv3.WithCountOnly())
+	if err != nil {
+		return err
+	}
+	s.filled = response.Header.Revision
+	return expect("keys", response.Count, storeKeys)
+}
+
+// put writes the keys of a range. Those of a transaction are far apart.
+func (s *largeStore) put(ctx context.Context, first, end int) error {
+	value := strings.Repeat("v", valueBytes)
+	txns := (end - first) / keysPerTxn
+	return forEach(txns, txnsAtOnce, func(txn int) error {
+		var puts []clientv3.Op
+		for number := first + txn; number < end; number += txns {
+			puts = append(puts, clientv3.OpPut(storeKey(number), value))
+		}
+		_, err := s.client.all.Txn(ctx).Then(puts...).Commit()
+		return err
+	})
+}
+
+// resumeWatches ends when each watch has skipped the changes of all other keys.
+func (s *largeStore) resumeWatches(ctx context.Context) error {
+	last, err := s.client.all.Put(ctx, storeKey(0), "last")
+	if err != nil {
+		return err
+	}
+	return inParallel(resumedWatches, func(number int) error {
+		first := <-s.client.all.Watch(ownStream(ctx, number), storeKey(0),
+			clientv3.WithRange(storeKey(storeKeys/10)), clientv3.WithRev(s.filled+1))
+		if len(first.Events) == 0 {
+			return fmt.Errorf("a watch ended without an event: %v", first.Err())
+		}
+		return expect("revision of the event", first.Events[0].Kv.ModRevision, last.Header.Revision)
+	})
+}
+
+func (s *largeStore) listPages(ctx context.Context) error {
+	return forEach(pages, 1, func(page int) error {
+		first := page * keysPerPage
+		response, err := s.client.all.Get(ctx, storeKey(first),
+			clientv3.WithRange(clientv3.GetPrefixRangeEnd(storePrefix)), clientv3.WithLimit(keysPerPage))
+		if err != nil {
+			return err
+		}
+		return expect("keys of the page", len(response.Kvs), keysPerPage)
+	})
+}
+
+func (s *largeStore) getNewest(ctx context.Context) error {
+	response, err := s.client.all.Get(ctx, storePrefix, clientv3.WithLastRev()...)
+	if err != nil {
+		return err
+	}
+	if err := expect("keys", len(response.Kvs), 1); err != nil {
+		return err
+	}
+	return expect("key", string(response.Kvs[0].Key), storeKey(0))
+}
+
+func (s *largeStore) saveSnapshot(ctx context.Context) error {
+	response, err := s.client.each[0].SnapshotWithVersion(ctx)
+	if err != nil {
+		return err
+	}
+	defer response.Snapshot.Close()
+	bytes, err := io.Copy(io.Discard, response.Snapshot)
+	if err == nil && bytes < storeKeys*valueBytes {
+		return fmt.Errorf("the snapshot has only %d bytes", bytes)
+	}
+	return err
+}
+
+// putWatched ends when each watch has all its events.
+func (s *largeStore) putWatched(ctx context.Context) error {
+	watches := make([]clientv3.WatchChan, watchedKeys)
+	err := forEach(watchedKeys, requestsAtOnce, func(number int) (err error) {
+		watches[number], err = s.client.openWatch(ownStream(ctx, number), storeKey(number))
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if err := forEach(putsPerWatch, 1, func(int) error { return s.put(ctx, 0, watchedKeys) }); err != nil {
+		return err
+	}
+	return forEach(watchedKeys, 1, func(number int) error { return awaitEvents(watches[number], putsPerWatch) })
+}
+
+func (s *largeStore) grantLeases(ctx context.Context) error {
+	s.leases = make([]clientv3.LeaseID, leasedKeys)
+	return forEach(len(s.leases), requestsAtOnce, func(number int) error {
+		lease, err := s.client.all.Grant(ctx, leaseTTLSeconds)
+		if err != nil {
+			return err
+		}
+		s.leases[number] = lease.ID
+		_, err = s.client.all.Put(ctx, storeKey(number), "", clientv3.WithIgnoreValue(), clientv3.WithLease(lease.ID))
+		return err
+	})
+}
+
+func (s *largeStore) renewLeases(ctx context.Context) error {
+	return forEach(len(s.leases), requestsAtOnce, func(number int) error {
+		_, err := s.client.all.KeepAliveOnce(ctx, s.leases[number])
+		return err
+	})
+}
+
+func (s *largeStore) deleteAll(ctx context.Context) error {
+	const tenth = storeKeys / 10
+	return forEach(10, 1, func(part int) error {
+		response, err := s.client.all.Delete(ctx, storeKey(part*tenth), clientv3.WithRange(storeKey((part+1)*tenth)))
+		if err != nil {
+			return err
+		}
+		return expect("deleted keys", response.Deleted, tenth)
+	})
+}
+
+func expect[T comparable](what string, got, wanted T) error {
+	if got != wanted {
+		return fmt.Errorf("%s: got %v, expected %v", what, got, wanted)
+	}
+	return nil
+}
