@@ -134,8 +134,8 @@ final class Passwords {
   }
 
   /**
-   * Equal checks share one, as when all replicas of a program start. Not while the queue is full: a
-   * refusal would then tell at no cost that a guess is wrong.
+   * Concurrent logins with the same password share one check, as when all replicas of a program
+   * start. Not while the queue is full: a refusal would then tell at no cost that a guess is wrong.
    */
   private synchronized CompletableFuture<Boolean> verify(byte[] password, ByteString hash) {
     if (threads.getQueue().remainingCapacity() == 0) {

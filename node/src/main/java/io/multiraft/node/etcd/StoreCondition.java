@@ -57,8 +57,8 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
   }
 
   /**
-   * Replaces the keys, and checks again since they may just have changed. Once open, only for
-   * checks.
+   * Replaces the keys, and checks again since they may just have changed. After {@link #open}, only
+   * the check itself may call this.
    */
   void listenTo(KeyRange keys) {
     if (subscribed != null) {

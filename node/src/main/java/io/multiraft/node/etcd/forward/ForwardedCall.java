@@ -38,13 +38,13 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
 
   private static final Status RESPONSES_UNREAD =
       Status.RESOURCE_EXHAUSTED.withDescription(
-          "etcdserver: too many unread responses; read those first. If a write, it was applied");
+          "etcdserver: too many unread responses; read those first. If this was a write, it was applied");
 
   private static final Status RESPONSE_TOO_LARGE =
       Status.RESOURCE_EXHAUSTED.withDescription(
           "etcdserver: the response is larger than %d MiB, and this node has no member of the group;"
                   .formatted(NodeChannels.MAX_RESPONSE_BYTES >> 20)
-              + " ask for less at a time, or a node that has one. If a write, it was applied");
+              + " ask for less at a time, or a node that has one. If this was a write, it was applied");
 
   private final ServerCall<Q, R> client;
   private final Metadata headers;
