@@ -1,6 +1,9 @@
 package io.multiraft.node.etcd;
 
+import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
+import io.multiraft.node.kv.KeyRange;
+import io.multiraft.node.kv.KeySet;
 import io.multiraft.node.kv.RangeIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Watches of a stream at the same position in the history, indexed by key. */
-final class WatchSet {
+final class WatchSet implements KeySet {
   private final RangeIndex<Watch> index = new RangeIndex<>();
   private final Map<Watch, RangeIndex.Entry<Watch>> entries = new HashMap<>();
 
@@ -22,6 +25,16 @@ final class WatchSet {
     if (entry != null) {
       index.remove(entry);
     }
+  }
+
+  @Override
+  public boolean contains(ByteString key) {
+    return !index.forEachAt(key, watch -> false);
+  }
+
+  @Override
+  public Iterable<KeyRange> ranges() {
+    return () -> entries.keySet().stream().map(watch -> watch.range).iterator();
   }
 
   /**

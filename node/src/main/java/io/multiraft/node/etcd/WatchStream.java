@@ -379,7 +379,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     }
     Changes read;
     try {
-      read = store.nextChanges(syncedNextRevision, WatchSender.RESPONSE_BYTES);
+      read = store.nextChanges(synced, syncedNextRevision, WatchSender.RESPONSE_BYTES);
     } catch (KvException e) {
       if (!skipOtherKeys()) { // else only those may have been freed
         markAllUnsynced();

@@ -2,32 +2,41 @@ package io.multiraft.node.kv;
 
 import io.etcd.jetcd.api.KeyValue;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
- * One read of the changes in a range of keys. It scans the store's log, which has those of all
- * keys. If few of them are in the range, the keys' histories tell which revisions to read: clients
- * resume watches of quiet keys from far back.
+ * One read of the changes of some keys. It scans the store's log, which has those of all keys. If
+ * few of them are wanted, the keys' histories tell which revisions to read: watches of quiet keys
+ * resume from far back, or fall behind.
  */
 final class ChangeReader {
   /** Limits the length of the list even if keys and values are tiny. */
   private static final int CHANGE_OVERHEAD_BYTES = 64;
 
-  /** Limits the time of a read. Small, so that a search in vain is a small part of it. */
+  /** Limits the time of a read. */
   private static final int SKIPPED_CHANGE_BYTES = 8;
 
-  /** With so many other changes for each one in the range, the histories are searched. */
+  /** With so many other changes for each wanted one, the histories may be searched. */
   private static final int SPARSE_RATIO = 32;
 
-  /** Of keys and versions. The search is in vain if the range has more. */
-  private static final int MAX_SEARCH_STEPS = 16_384;
+  /**
+   * A search may take so many steps for each change that was skipped. The scan goes on until then,
+   * since the read may soon be full.
+   */
+  private static final int STEPS_PER_SKIPPED_CHANGE = 8;
+
+  /** Steps to find the first key of a range. Each key and each change in the log take one. */
+  private static final int STEPS_PER_RANGE = 16;
+
+  /** Of one search. Later ones are left to the next read. */
+  static final int MAX_FOUND_REVISIONS = 4_096;
 
   private final RevisionStore store;
-  private final KeyRange keys;
+  private final KeySet keys;
   private final long maxBytes;
   private final List<KeyValue> changes = new ArrayList<>();
   private long bytes;
@@ -37,7 +46,7 @@ final class ChangeReader {
   /**
    * @param maxBytes exceeded only by the last revision
    */
-  ChangeReader(RevisionStore store, KeyRange keys, long maxBytes) {
+  ChangeReader(RevisionStore store, KeySet keys, long maxBytes) {
     this.store = store;
     this.keys = keys;
     this.maxBytes = maxBytes;
@@ -47,13 +56,34 @@ final class ChangeReader {
     long newest = store.revision();
     store.checkChangesKept(fromRevision);
     upToRevision = fromRevision - 1;
-    scan(newest, () -> isFull() || skipped >= SPARSE_RATIO * (changes.size() + 1L));
-    if (upToRevision < newest && !isFull()) {
-      searchRevisions(newest)
-          .ifPresentOrElse(found -> readRevisions(found, newest), () -> scan(newest, this::isFull));
+    for (long enough = SPARSE_RATIO; hasMore(newest); enough = 2 * skipped) {
+      scanUntilSkipped(enough, newest);
+      if (hasMore(newest) && isSearchFaster(fromRevision, newest) && readFromHistories(newest)) {
+        break;
+      }
     }
     store.checkChangesKept(fromRevision);
     return new Changes(changes, upToRevision);
+  }
+
+  private void scanUntilSkipped(long enough, long newest) {
+    scan(
+        newest,
+        () -> isFull() || skipped >= Math.max(enough, SPARSE_RATIO * (changes.size() + 1L)));
+  }
+
+  private boolean isSearchFaster(long fromRevision, long newest) {
+    long changesLeft = skipped * (newest - upToRevision) / (upToRevision - fromRevision + 1);
+    long stepsLeft = Math.min(changesLeft, STEPS_PER_SKIPPED_CHANGE * skipped);
+    for (Iterator<KeyRange> ranges = keys.ranges().iterator();
+        stepsLeft > 0 && ranges.hasNext(); ) {
+      stepsLeft -= STEPS_PER_RANGE + store.estimateHistories(ranges.next());
+    }
+    return stepsLeft > 0;
+  }
+
+  private boolean hasMore(long newest) {
+    return upToRevision < newest && !isFull();
   }
 
   private boolean isFull() {
@@ -89,24 +119,41 @@ final class ChangeReader {
     }
   }
 
-  /** Returns the unread revisions that changed the range; empty if the log must be scanned. */
-  private Optional<SortedSet<Long>> searchRevisions(long newest) {
-    SortedSet<Long> revisions = new TreeSet<>();
-    long stepsLeft = Math.min(MAX_SEARCH_STEPS, newest - upToRevision);
-    for (KeyHistory history : store.histories(keys)) {
-      List<KeyValue> versions = history.between(upToRevision + 1, newest);
-      stepsLeft -= 1 + versions.size();
-      if (stepsLeft < 0) {
-        return Optional.empty();
+  /** Returns false if the log must be scanned: up to the compacted revision, it may have more. */
+  private boolean readFromHistories(long newest) {
+    NavigableSet<Long> revisions = new TreeSet<>();
+    long last = newest;
+    for (KeyRange range : keys.ranges()) {
+      for (KeyHistory history : store.histories(range)) {
+        if (history.changedBetween(upToRevision + 1, last)) {
+          last = addRevisions(history, last, revisions);
+        }
       }
-      versions.forEach(version -> revisions.add(version.getModRevision()));
     }
-    // Checked last. Up to the compacted revision, the log may have more than the histories.
-    return store.compactedRevision() <= upToRevision ? Optional.of(revisions) : Optional.empty();
+    boolean isComplete = store.compactedRevision() <= upToRevision; // checked last
+    if (isComplete) {
+      readRevisions(revisions, last);
+    }
+    return isComplete;
+  }
+
+  /** Adds the unread ones up to a revision; returns up to which one all had room. */
+  private long addRevisions(KeyHistory history, long lastRevision, NavigableSet<Long> revisions) {
+    long last = lastRevision;
+    for (KeyValue version : history.between(upToRevision + 1, last)) {
+      if (version.getModRevision() > last) {
+        break;
+      }
+      revisions.add(version.getModRevision());
+      if (revisions.size() > MAX_FOUND_REVISIONS) {
+        last = revisions.pollLast() - 1;
+      }
+    }
+    return last;
   }
 
   /** Only the log has the order of the changes within a revision. */
-  private void readRevisions(SortedSet<Long> revisions, long newest) {
+  private void readRevisions(NavigableSet<Long> revisions, long lastRevision) {
     for (long revision : revisions) {
       if (isFull()) {
         return;
@@ -114,6 +161,6 @@ final class ChangeReader {
       upToRevision = revision - 1;
       scan(revision, this::isFull);
     }
-    upToRevision = newest;
+    upToRevision = lastRevision;
   }
 }

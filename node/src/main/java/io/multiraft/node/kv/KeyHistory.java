@@ -38,6 +38,14 @@ final class KeyHistory {
     return (long) VERSION_BYTES + version.getKey().size() + version.getValue().size();
   }
 
+  /**
+   * The size of what a compaction frees once it reaches a change: the previous version, if not
+   * null, and a deletion itself.
+   */
+  static long obsoleteBytes(KeyValue previous, KeyValue change) {
+    return (previous == null ? 0 : bytes(previous)) + (isDeletion(change) ? bytes(change) : 0);
+  }
+
   /** Returns the version at this revision, or null if the key did not exist. */
   KeyValue at(long revision) {
     Versions seen = versions;
@@ -78,25 +86,14 @@ final class KeyHistory {
     existsSince = isDeletion(version) ? Long.MAX_VALUE : version.getCreateRevision();
   }
 
-  /**
-   * Removes the versions that no read at this revision or a later one can see.
-   *
-   * @return the size of the removed versions
-   */
-  long compact(long revision) {
+  /** Removes the versions that no read at this revision or a later one can see. */
+  void compact(long revision) {
     Versions old = versions;
     int first = firstReadable(old, revision);
     if (first > 0) {
       KeyValue[] rest = Arrays.copyOfRange(old.array, first, Math.max(old.size, first + 1));
       versions = new Versions(rest, old.size - first);
     }
-    return bytes(old, first);
-  }
-
-  /** The size of the versions that {@link #compact} would remove. */
-  long bytesBelow(long revision) {
-    Versions seen = versions;
-    return bytes(seen, firstReadable(seen, revision));
   }
 
   private static int firstReadable(Versions seen, long revision) {
@@ -106,14 +103,6 @@ final class KeyHistory {
             && isDeletion(seen.array[first])
             && seen.array[first].getModRevision() <= revision;
     return gone ? first + 1 : first;
-  }
-
-  private static long bytes(Versions seen, int count) {
-    long sum = 0;
-    for (int i = 0; i < count; i++) {
-      sum += bytes(seen.array[i]);
-    }
-    return sum;
   }
 
   /** All versions, including deletions, by ascending revision. */

@@ -28,10 +28,13 @@ final class KeyIndex {
     return history;
   }
 
-  /** Removes a history that is in the index. Writer only. */
-  void remove(KeyHistory history) {
-    histories = histories.without(history.key().toByteArray());
-    size--;
+  /** Compacts a history that is in the index, and removes it if nothing is left. Writer only. */
+  void compact(KeyHistory history, long revision) {
+    history.compact(revision);
+    if (history.isEmpty()) {
+      histories = histories.without(history.key().toByteArray());
+      size--;
+    }
   }
 
   /** Writer only. */
@@ -49,11 +52,16 @@ final class KeyIndex {
   }
 
   Iterable<KeyHistory> in(KeyRange range) {
-    if (range.isEmpty()) {
-      return List.of();
-    }
-    byte[] to = range.to().map(ByteString::toByteArray).orElse(null);
-    return histories.range(range.from().toByteArray(), to);
+    return range.isEmpty() ? List.of() : histories.range(range.from().toByteArray(), end(range));
+  }
+
+  /** About how many histories a range has, without visiting them. */
+  long estimateSize(KeyRange range) {
+    return range.isEmpty() ? 0 : histories.estimateSize(range.from().toByteArray(), end(range));
+  }
+
+  private static byte[] end(KeyRange range) {
+    return range.to().map(ByteString::toByteArray).orElse(null);
   }
 
   /** The histories of all keys that there are now. */

@@ -2,6 +2,7 @@ package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Optional;
  * @param from first key
  * @param to end of the range, exclusive; empty for all keys from {@code from} on
  */
-public record KeyRange(ByteString from, Optional<ByteString> to) {
+public record KeyRange(ByteString from, Optional<ByteString> to) implements KeySet {
   /** Compares unsigned bytes. */
   static final Comparator<ByteString> ORDER = KeyRange::compare;
 
@@ -54,7 +55,12 @@ public record KeyRange(ByteString from, Optional<ByteString> to) {
     return contains(other.from) && endsBefore && !other.isEmpty();
   }
 
-  /** Whether the range contains the key. */
+  @Override
+  public List<KeyRange> ranges() {
+    return List.of(this);
+  }
+
+  @Override
   public boolean contains(ByteString key) {
     return compare(from, key) <= 0 && (to.isEmpty() || compare(key, to.get()) < 0);
   }

@@ -14,6 +14,8 @@ final class KeyTree {
   /** Except in the root. Less than half, so that a split is not followed by a merge at once. */
   static final int MIN_ENTRIES = MAX_ENTRIES / 4;
 
+  private static final int TYPICAL_ENTRIES = (MIN_ENTRIES + MAX_ENTRIES) / 2;
+
   static final KeyTree EMPTY = new KeyTree(0, new byte[0][], new Object[0]);
 
   /** Levels below this node; 0 for a leaf. */
@@ -64,6 +66,21 @@ final class KeyTree {
    */
   Iterable<KeyHistory> range(byte[] from, byte[] to) {
     return () -> new Cursor(this, from, to);
+  }
+
+  /** About how many histories {@link #range} has. Visits two children of a node at most. */
+  long estimateSize(byte[] from, byte[] to) {
+    if (height == 0) {
+      return (long) (to == null ? size() : countBefore(to)) - countBefore(from);
+    }
+    int first = childIndex(from);
+    int last = to == null ? size() - 1 : childIndex(to);
+    long inFirst = child(first).estimateSize(from, to);
+    if (first == last) {
+      return inFirst;
+    }
+    long between = (last - first - 1) * (long) Math.pow(TYPICAL_ENTRIES, height);
+    return inFirst + between + child(last).estimateSize(from, to);
   }
 
   /** The result may have too many entries. */

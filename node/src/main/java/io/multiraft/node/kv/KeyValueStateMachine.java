@@ -56,6 +56,7 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   private final int groupId;
   private final LeaseHolders leaseHolders;
   private final LongSupplier nanoClock;
+  private final Sweeper sweeper = new Sweeper(Sweeper.SHARED_THREAD, this::freeCompacted);
   private volatile long leasesSinceTerm;
 
   /** The newest revision that a client has seen, applied here or not. Not replicated. */
@@ -207,13 +208,13 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   }
 
   /**
-   * Like {@link #changes} of all keys, for a listener from its {@link Listener#nextRevision} on,
-   * which may be compacted.
+   * Like {@link #changes}, for a listener from its {@link Listener#nextRevision} on, which may be
+   * compacted.
    *
    * @throws KvException if the changes were freed because the listener did not need them
    */
-  public Changes nextChanges(long fromRevision, long maxBytes) throws KvException {
-    return new ChangeReader(store, KeyRange.ALL, maxBytes).readFrom(fromRevision);
+  public Changes nextChanges(KeySet keys, long fromRevision, long maxBytes) throws KvException {
+    return new ChangeReader(store, keys, maxBytes).readFrom(fromRevision);
   }
 
   /** Returns the key's version before a change, unless it is compacted. Any thread. */
@@ -334,16 +335,25 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
 
   @Override
   public List<byte[]> apply(List<CommittedEntry> batch) {
+    return sweeper.write(() -> applyAll(batch));
+  }
+
+  private List<byte[]> applyAll(List<CommittedEntry> batch) {
     RevisionStore written = store;
     List<byte[]> results = new ArrayList<>(batch.size());
     for (CommittedEntry entry : batch) {
       results.add(apply(written, entry));
     }
     listeners.changed(written); // before the changes are freed
-    written.freeCompacted(); // versions that an open snapshot had pinned
-    written.freeChanges(listeners::neededRevision);
     updateStanding(written);
     return results;
+  }
+
+  private boolean freeCompacted() {
+    RevisionStore written = store;
+    boolean more = written.freeCompacted();
+    written.freeChanges(listeners::neededRevision);
+    return more;
   }
 
   /** Whether this is {@link QuickWork}, without anything to free or many to notify. */

@@ -28,13 +28,26 @@ final class RevisionLog {
     private volatile KeyValue[] changes = new KeyValue[FIRST_CHANGES];
     private volatile int size;
 
-    void add(KeyValue change) {
+    /** For each change, see {@link KeyHistory#obsoleteBytes}. Writer only. */
+    private int[] obsoleteBytes = new int[FIRST_CHANGES];
+
+    void add(KeyValue change, int obsolete) {
       int index = size;
       if (index == changes.length) {
         changes = Arrays.copyOf(changes, index * 2);
+        obsoleteBytes = Arrays.copyOf(obsoleteBytes, index * 2);
       }
+      obsoleteBytes[index] = obsolete;
       changes[index] = change;
       size = index + 1;
+    }
+
+    Chunk copyFrom(int index) {
+      Chunk rest = new Chunk();
+      rest.changes = Arrays.copyOfRange(changes, index, size);
+      rest.obsoleteBytes = Arrays.copyOfRange(obsoleteBytes, index, size);
+      rest.size = size - index;
+      return rest;
     }
 
     KeyValue last() {
@@ -45,8 +58,13 @@ final class RevisionLog {
   private final ConcurrentNavigableMap<Long, Chunk> chunks = new ConcurrentSkipListMap<>();
   private Chunk newest;
 
-  /** Appends a change, whose revision must not be lower than the last one. Writer only. */
-  void append(KeyValue change) {
+  /**
+   * Appends a change, whose revision must not be lower than the last one. Writer only.
+   *
+   * @param previous the key's previous version, or null
+   */
+  void append(KeyValue previous, KeyValue change) {
+    int obsolete = Math.toIntExact(KeyHistory.obsoleteBytes(previous, change));
     long revision = change.getModRevision();
     boolean full =
         newest != null
@@ -54,10 +72,10 @@ final class RevisionLog {
             && newest.last().getModRevision() != revision;
     if (newest == null || full) {
       newest = new Chunk();
-      newest.add(change);
+      newest.add(change, obsolete);
       chunks.put(revision, newest);
     } else {
-      newest.add(change);
+      newest.add(change, obsolete);
     }
   }
 
@@ -66,10 +84,9 @@ final class RevisionLog {
    * was removed, so the caller must check this afterwards.
    */
   void forEach(long from, long to, Visitor visitor) {
-    Map.Entry<Long, Chunk> first = chunks.floorEntry(from);
-    long begin = first == null ? from : first.getKey();
+
     long next = from;
-    for (Chunk chunk : chunks.tailMap(begin, true).values()) {
+    for (Chunk chunk : chunksFrom(from)) {
       int size = chunk.size;
       KeyValue[] changes = chunk.changes;
       for (int i = firstAtOrAbove(changes, size, next); i < size; i++) {
@@ -80,6 +97,26 @@ final class RevisionLog {
       // removeBelow() may leave a chunk and the copy of its rest for a moment
       next = Math.max(next, changes[size - 1].getModRevision() + 1);
     }
+  }
+
+  /** What the changes between two revisions, both included, have made obsolete. Writer only. */
+  long obsoleteBytes(long from, long to) {
+    long sum = 0;
+    for (Chunk chunk : chunksFrom(from)) {
+      int end = firstAtOrAbove(chunk.changes, chunk.size, to + 1);
+      for (int i = firstAtOrAbove(chunk.changes, chunk.size, from); i < end; i++) {
+        sum += chunk.obsoleteBytes[i];
+      }
+      if (end < chunk.size) {
+        break;
+      }
+    }
+    return sum;
+  }
+
+  private Iterable<Chunk> chunksFrom(long revision) {
+    Long first = chunks.floorKey(revision);
+    return chunks.tailMap(first == null ? revision : first, true).values();
   }
 
   private static int firstAtOrAbove(KeyValue[] changes, int size, long revision) {
@@ -103,10 +140,7 @@ final class RevisionLog {
       Chunk chunk = oldest.getValue();
       int kept = firstAtOrAbove(chunk.changes, chunk.size, revision);
       if (kept < chunk.size) {
-        Chunk rest = new Chunk();
-        for (int i = kept; i < chunk.size; i++) {
-          rest.add(chunk.changes[i]);
-        }
+        Chunk rest = chunk.copyFrom(kept);
         // insert first, so that readers find the remaining changes in one of the two chunks
         chunks.put(chunk.changes[kept].getModRevision(), rest);
         newest = newest == chunk ? rest : newest;

@@ -6,7 +6,6 @@ import io.etcd.jetcd.api.PutRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -36,15 +35,15 @@ final class RevisionStore {
       pins.put(this, compactedRevision);
     }
 
-    /** Called once. The writer frees the pinned versions with its next batch. */
+    /** Called once. The writer frees the pinned versions from its next batch on. */
     @Override
     public void close() {
       pins.remove(this);
     }
   }
 
-  /** A search for one key takes about as long as a scan of this many. */
-  private static final int KEYS_SCANNED_PER_SEARCH = 64;
+  /** Keys that a step of a sweep visits at least. Writes wait for it. */
+  static final int SWEEP_STEP_KEYS = 256;
 
   private final KeyIndex keys = new KeyIndex();
   private final RevisionLog log = new RevisionLog();
@@ -66,11 +65,13 @@ final class RevisionStore {
   private volatile AuthState auth = AuthState.UNUSED;
   private boolean changed;
 
-  /** Size of compacted versions that pins of this member keep in memory. */
-  private long pinnedBytes;
+  /** Null if none is under way. */
+  private Sweep sweep;
 
-  /** Versions that no read at this revision or later can see are freed. Writer only. */
-  private long freedRevision = -1;
+  private long changesSinceSweepStep;
+
+  /** Versions that no read at this revision or later can see are freed. */
+  private volatile long freedRevision = -1;
 
   /** The log has all changes from this revision on. */
   private volatile long firstChangeRevision = -1;
@@ -249,7 +250,8 @@ final class RevisionStore {
   private void append(KeyHistory history, KeyValue previous, KeyValue version) {
     changed = true;
     addVersion(history, previous, version);
-    log.append(version);
+    log.append(previous, version);
+    changesSinceSweepStep++;
   }
 
   private void addVersion(KeyHistory history, KeyValue previous, KeyValue version) {
@@ -275,7 +277,10 @@ final class RevisionStore {
     }
   }
 
-  /** Makes everything below this revision unreadable, and frees what is not pinned. */
+  /**
+   * Makes everything below this revision unreadable. The size shrinks at once, whenever this member
+   * frees the memory.
+   */
   void compact(long upToRevision) throws KvException {
     if (upToRevision <= compactedRevision) {
       throw new KvException(KvError.COMPACTED);
@@ -283,67 +288,36 @@ final class RevisionStore {
     if (upToRevision > revision) {
       throw new KvException(KvError.FUTURE_REVISION);
     }
+    addBytes(-log.obsoleteBytes(compactedRevision + 1, upToRevision));
     compactedRevision = upToRevision;
-    freeCompacted();
-    countPinnedBytes();
   }
 
-  /** Excludes pinned versions from the size, since other members may have freed them already. */
-  private void countPinnedBytes() {
-    long upTo = compactedRevision;
-    long[] below = new long[1];
-    forEachKeyToFree(upTo, history -> below[0] += history.bytesBelow(upTo));
-    addBytes(pinnedBytes - below[0]);
-    pinnedBytes = below[0];
-  }
-
-  /**
-   * Visits each key once that changed after the freed revision, up to this one. Few keys are looked
-   * up; for many, a scan of all keys is faster.
-   */
-  private void forEachKeyToFree(long upTo, Consumer<KeyHistory> visitor) {
-    int maxSearches = keys.size() / KEYS_SCANNED_PER_SEARCH;
-    List<ByteString> changedKeys = new ArrayList<>();
-    log.forEach(
-        freedRevision + 1,
-        upTo,
-        change -> {
-          changedKeys.add(change.getKey());
-          return changedKeys.size() <= maxSearches;
-        });
-    if (changedKeys.size() <= maxSearches) {
-      changedKeys.stream().distinct().map(keys::find).filter(Objects::nonNull).forEach(visitor);
-      return;
-    }
-    for (KeyHistory history : keys.all()) {
-      if (history.changedBetween(freedRevision + 1, upTo)) {
-        visitor.accept(history);
-      }
-    }
-  }
-
-  /** Whether the next batch may have to free versions or changes. Writer only. */
+  /** Whether versions or changes are compacted but not freed. Any thread. */
   boolean hasVersionsToFree() {
     return freedRevision != compactedRevision || firstChangeRevision != freedRevision;
   }
 
   /**
-   * Frees compacted versions that no pin can read. Takes time in proportion to the changes since
-   * the last call. Writer only.
+   * Frees some compacted versions that no pin can read: more after many changes, so that writes
+   * cannot outrun it. Writer only.
+   *
+   * @return whether more can be freed now
    */
-  void freeCompacted() {
+  boolean freeCompacted() {
+    long maxKeys = SWEEP_STEP_KEYS + 2 * changesSinceSweepStep;
+    changesSinceSweepStep = 0;
     if (freedRevision == compactedRevision) {
-      return; // the common case after each batch
+      return false; // the common case after each batch
     }
     long upTo = unpinnedRevision();
-    if (upTo <= freedRevision) {
-      return;
+    if (sweep == null && upTo > freedRevision) {
+      sweep = new Sweep(keys, log, freedRevision + 1, upTo);
     }
-    addBytes(pinnedBytes);
-    pinnedBytes = 0;
-    forEachKeyToFree(upTo, history -> free(history, upTo));
-    freedRevision = upTo;
-    countPinnedBytes();
+    if (sweep != null && sweep.advance(maxKeys)) {
+      freedRevision = sweep.upToRevision();
+      sweep = null;
+    }
+    return sweep != null || upTo > freedRevision;
   }
 
   /** The lowest revision that a pin can read, or the compacted revision. */
@@ -371,13 +345,6 @@ final class RevisionStore {
     }
   }
 
-  private void free(KeyHistory history, long upTo) {
-    addBytes(-history.compact(upTo));
-    if (history.isEmpty()) {
-      keys.remove(history);
-    }
-  }
-
   /** Visits changes between two revisions, both included; see {@link RevisionLog#forEach}. */
   void forEachChange(long from, long to, RevisionLog.Visitor visitor) {
     log.forEach(from, to, visitor);
@@ -390,6 +357,11 @@ final class RevisionStore {
 
   Iterable<KeyHistory> histories(KeyRange range) {
     return keys.in(range);
+  }
+
+  /** About how many histories a range has. */
+  long estimateHistories(KeyRange range) {
+    return keys.estimateSize(range);
   }
 
   /** Visits the histories of all keys, in order. */
@@ -425,11 +397,12 @@ final class RevisionStore {
      * @param previous the key's previous version, or null
      */
     void change(KeyValue change, KeyValue previous) {
-      log.append(add(change, previous));
+      log.append(previous, add(change, previous));
       // Watches still read a deletion at the compacted revision, but the history does not
       // contain it, nor a version that the same transaction had put.
-      if (KeyHistory.isDeletion(change) && change.getModRevision() <= compactedRevision) {
-        free(keys.find(change.getKey()), compactedRevision);
+      if (change.getModRevision() <= compactedRevision) {
+        addBytes(-KeyHistory.obsoleteBytes(previous, change));
+        keys.compact(keys.find(change.getKey()), compactedRevision);
       }
     }
   }

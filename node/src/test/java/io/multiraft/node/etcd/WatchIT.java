@@ -27,6 +27,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.etcd.transport.CallHeaders;
+import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvException;
@@ -411,7 +412,7 @@ class WatchIT {
   private boolean isForgottenWithTheNextWrite(long revision) {
     put("other", "");
     try {
-      group.store.nextChanges(revision, 1);
+      group.store.nextChanges(KeyRange.ALL, revision, 1);
       return false;
     } catch (KvException e) {
       return true;

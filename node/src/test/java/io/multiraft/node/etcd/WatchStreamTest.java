@@ -14,6 +14,7 @@ import io.etcd.jetcd.api.WatchResponse;
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.etcd.transport.RequestMemoryLimit;
 import io.multiraft.node.etcd.transport.StreamLimit;
+import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KvCommand;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ class WatchStreamTest {
   /** Otherwise a client that waits for its own write would wait forever. */
   @Test
   void progressCoversRevisionAtRequest() {
-    WatchStream stream = open(new TestObserver<>(answers::add), ByteString.copyFromUtf8("other"));
+    WatchStream stream = open(new TestObserver<>(answers::add), KEY);
     for (int i = 0; i < 5; i++) {
       put(WatchSender.RESPONSE_BYTES);
     }
@@ -141,7 +142,8 @@ class WatchStreamTest {
     take(10);
     applyTogetherWithItsCompaction();
     assertThat(tasks).isEmpty();
-    assertThatThrownBy(() -> group.store.nextChanges(2, 100)).hasMessageContaining("compacted");
+    assertThatThrownBy(() -> group.store.nextChanges(KeyRange.ALL, 2, 100))
+        .hasMessageContaining("compacted");
 
     answers.clear();
     stream.onNext(progressRequest());
@@ -164,6 +166,32 @@ class WatchStreamTest {
         .flatMap(WatchResponse::getEventsList)
         .map(event -> event.getKv().getKey())
         .containsExactly(watched);
+  }
+
+  /** Otherwise each of many streams would read all changes, and fall further behind. */
+  @Test
+  void streamThatFellBehindReadsOnlyItsKeys() {
+    WatchStream stream = open(new TestObserver<>(answers::add), KEY);
+    ByteString second = ByteString.copyFromUtf8("second");
+    stream.onNext(
+        WatchRequest.newBuilder()
+            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(second))
+            .build());
+    take(10);
+    put();
+    for (int i = 0; i < 3_000; i++) {
+      put(ByteString.copyFromUtf8("other"), 1_000);
+    }
+    put(second, 0);
+    put();
+
+    take(1);
+
+    assertThat(answers)
+        .flatMap(WatchResponse::getEventsList)
+        .map(event -> event.getKv().getKey())
+        .containsExactly(KEY, KEY, second);
+    assertThat(tasks).isEmpty();
   }
 
   @Test

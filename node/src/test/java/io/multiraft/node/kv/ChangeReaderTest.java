@@ -9,6 +9,7 @@ import io.etcd.jetcd.api.PutRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,36 @@ class ChangeReaderTest {
     assertThat(read.upToRevision() - from).isBetween(100L, 200L);
   }
 
+  @Test
+  void searchesAWideRangeIfFewRevisionsHaveMoreChanges() throws KvException {
+    change(numbered("watched/", 20_000));
+    long from = store.nextRevision();
+    for (int i = 0; i < 100; i++) {
+      change(numbered("other/", 1_000));
+    }
+
+    Changes read = new ChangeReader(store, WATCHED, 100 * MAX_BYTES).readFrom(from);
+
+    assertThat(read.upToRevision()).isEqualTo(store.revision());
+  }
+
+  @Test
+  void leavesWhatASearchCannotHoldToTheNextRead() throws KvException {
+    changeOthers(1_000);
+    int count = 3 * ChangeReader.MAX_FOUND_REVISIONS;
+    for (int i = 0; i < count; i++) {
+      change("watched/" + i % 7);
+    }
+
+    assertThat(new ChangeReader(store, WATCHED, Long.MAX_VALUE).readFrom(1).changes())
+        .hasSize(ChangeReader.MAX_FOUND_REVISIONS);
+    assertThat(readAll(WATCHED, 1, Integer.MAX_VALUE)).hasSize(count);
+  }
+
+  private static String[] numbered(String prefix, int count) {
+    return IntStream.range(0, count).mapToObj(i -> prefix + i).toArray(String[]::new);
+  }
+
   /** As after a compaction during the read: the log still has what the histories have lost. */
   @Test
   void findsCompactedChanges() throws KvException {
@@ -67,6 +98,7 @@ class ChangeReaderTest {
     change("watched/a");
     change("watched/a");
     store.compact(store.revision());
+    assertThat(store.freeCompacted()).isFalse();
 
     assertThat(readAll(WATCHED, 1, MAX_BYTES)).hasSize(2);
   }
@@ -84,6 +116,7 @@ class ChangeReaderTest {
               .toArray(String[]::new));
     }
     store.compact(500);
+    assertThat(store.freeCompacted()).isFalse();
     for (int i = 0; i < 200; i++) {
       KeyRange keys = KeyRange.ofPrefix(copyFromUtf8(Integer.toString(random.nextInt(150))));
       long from = 1 + random.nextLong(store.revision());

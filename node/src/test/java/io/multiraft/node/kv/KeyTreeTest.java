@@ -58,6 +58,17 @@ class KeyTreeTest {
     assertThat(tree.height()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ascending", "random"})
+  void estimatesTheSizeOfARange(String order) {
+    numbers(order).forEach(this::addOrRemove);
+    for (int size = 0; size < KEYS; size++) {
+      int from = random.nextInt(KEYS - size);
+      assertThat(tree.estimateSize(key(from), key(from + size))).isBetween(size / 2L, 2L * size);
+      assertThat(tree.estimateSize(key(KEYS - size), null)).isBetween(size / 2L, 2L * size);
+    }
+  }
+
   @Test
   void changesLeaveEarlierTreesAlone() {
     numbers("random").stream().limit(KEYS / 2).forEach(this::addOrRemove);

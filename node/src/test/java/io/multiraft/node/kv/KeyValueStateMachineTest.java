@@ -256,10 +256,10 @@ class KeyValueStateMachineTest {
     compact(3);
     assertThatThrownBy(() -> machine.changes(KeyRange.ALL, 2, 100))
         .hasMessageContaining("has been compacted");
-    assertThat(machine.nextChanges(2, 100).changes()).hasSize(2);
+    assertThat(machine.nextChanges(KeyRange.ALL, 2, 100).changes()).hasSize(2);
     next.set(4);
     put("a", "3");
-    assertThatThrownBy(() -> machine.nextChanges(2, 100))
+    assertThatThrownBy(() -> machine.nextChanges(KeyRange.ALL, 2, 100))
         .hasMessageContaining("has been compacted");
   }
 
