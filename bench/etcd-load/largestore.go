@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
@@ -26,6 +27,9 @@ const (
 	txnsAtOnce      = 8
 	requestsAtOnce  = 64
 	leaseTTLSeconds = 3600
+	shortTTLSeconds = 2
+
+	expiryPollInterval = 500 * time.Millisecond
 )
 
 // largeStore takes the first group from no keys to many and back. Each step needs those before it,
@@ -94,6 +98,7 @@ func (s *largeStore) steps() []step {
 		{"watch 5,000 keys, and put each 20 times", s.putWatched},
 		{"grant leases for 20,000 keys", s.grantLeases},
 		{"renew these leases", s.renewLeases},
+		{"grant 20,000 leases of 2 s, until they have expired", s.expireLeases},
 		{"delete all keys, a tenth at a time", s.deleteAll},
 		{"compact again", compact},
 	}
@@ -215,6 +220,21 @@ func (s *largeStore) renewLeases(ctx context.Context) error {
 		_, err := s.client.all.KeepAliveOnce(ctx, s.leases[number])
 		return err
 	})
+}
+
+func (s *largeStore) expireLeases(ctx context.Context) error {
+	err := forEach(leasedKeys, requestsAtOnce, func(int) error {
+		_, err := s.client.all.Grant(ctx, shortTTLSeconds)
+		return err
+	})
+	for err == nil {
+		time.Sleep(expiryPollInterval)
+		var all *clientv3.LeaseLeasesResponse
+		if all, err = s.client.all.Leases(ctx); err == nil && len(all.Leases) <= len(s.leases) {
+			return expect("leases", len(all.Leases), len(s.leases))
+		}
+	}
+	return err
 }
 
 func (s *largeStore) deleteAll(ctx context.Context) error {

@@ -59,8 +59,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -73,9 +72,10 @@ import java.util.stream.Stream;
  * event loops: the shared port hands over its connections with {@link #serve}.
  *
  * <p>No thread blocks on a group: the response is built when the group's future completes, on the
- * connection's event loop if that takes microseconds, otherwise by a worker. Each connection has a
- * {@link FairExecutor}, so that no client can occupy all workers. {@link RequestMemoryLimit} bounds
- * the memory of waiting calls.
+ * connection's event loop if that takes microseconds, otherwise by a worker. Reads of many keys
+ * have threads of their own, so that watches and leases do not wait for them. Connections take
+ * turns on both ({@link FairExecutor}). {@link RequestMemoryLimit} bounds the memory of waiting
+ * calls.
  */
 public final class EtcdServer implements AutoCloseable {
   /** The etcd version reported to clients, whose API is supported. */
@@ -105,10 +105,11 @@ public final class EtcdServer implements AutoCloseable {
 
   private final LocalAddress address = new LocalAddress("etcd-" + COUNTER.incrementAndGet());
   private final ReadBudget readBudget = ReadBudget.forHeap();
-  private final ConnectionRegistry connectionRegistry = new ConnectionRegistry(readBudget);
+  private final ConnectionRegistry connectionRegistry;
   private final GrpcListener listener = new GrpcListener();
   private final IncompleteMessages incompleteMessages;
   private final ExecutorService workers;
+  private final ExecutorService readers;
   private final int workerThreads;
   private final PeriodicChecks periodicTasks;
   private final Server server;
@@ -141,13 +142,11 @@ public final class EtcdServer implements AutoCloseable {
     releases = new MemberReleases(forwarder);
     workerThreads = config.workerThreads();
     workers =
-        new ThreadPoolExecutor(
-            workerThreads,
-            workerThreads,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            new DefaultThreadFactory("etcd-worker", true));
+        Executors.newFixedThreadPool(workerThreads, new DefaultThreadFactory("etcd-worker", true));
+    readers =
+        Executors.newFixedThreadPool(workerThreads, new DefaultThreadFactory("etcd-reader", true));
+    connectionRegistry =
+        new ConnectionRegistry(readBudget, () -> new FairExecutor(readers, workerThreads));
     periodicTasks = new PeriodicChecks("etcd-timer", onFatal);
     UnaryCalls calls = new UnaryCalls(config.timeouts().requestMillis(), onFatal);
     LeaderWatchdog leaders = new LeaderWatchdog();
@@ -210,7 +209,8 @@ public final class EtcdServer implements AutoCloseable {
             .build();
     localChannel = InProcessChannelBuilder.forName(address.id()).directExecutor().build();
     LeaseExpirer expirer =
-        new LeaseExpirer(groups, leaseHolders, config.timeouts().electionMillis());
+        new LeaseExpirer(
+            groups, leaseHolders, config.timeouts().electionMillis(), periodicTasks::once);
     periodicTasks.every(CHECK_MILLIS, leases::flushRenewals);
     periodicTasks.every(ReadBudget.TICK_MILLIS, readBudget::tick);
     periodicTasks.every(CHECK_MILLIS, expirer::check);
@@ -403,14 +403,15 @@ public final class EtcdServer implements AutoCloseable {
     server.shutdownNow();
     localChannel.shutdownNow();
     localServer.shutdownNow();
-    stopWorkers();
+    stop(readers);
+    stop(workers);
   }
 
   /** Waits for running tasks, since they fail if they write to a client after its loop ended. */
-  private void stopWorkers() {
-    workers.shutdown();
+  private static void stop(ExecutorService threads) {
+    threads.shutdown();
     try {
-      workers.awaitTermination(WORKERS_END_MILLIS, TimeUnit.MILLISECONDS);
+      threads.awaitTermination(WORKERS_END_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param clusterNamespace the namespace of groups that are named without one
  * @param timeouts of calls, leases and watches
- * @param workerThreads threads that execute calls
+ * @param workerThreads threads that execute calls; as many more execute long reads
  * @param defaultGroup serves requests that name no group; if empty, they fail
  * @param clientCertAuth whether a certificate without a role opens the groups that have users, as
  *     the user in its common name

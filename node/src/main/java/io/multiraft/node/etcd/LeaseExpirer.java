@@ -11,7 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
 /**
  * Revokes expired leases of the groups that this node leads. A new leader first extends all
@@ -20,8 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * meantime, so a deposed leader cannot revoke a lease that is still in use.
  */
 final class LeaseExpirer {
-  /** As etcd, to spread the load when many leases expire at once. */
-  private static final int MAX_EXPIRED_AT_ONCE = 500;
+  /** The group's other writes wait for a command, and get their turn before the next one. */
+  static final int MAX_LEASES_PER_COMMAND = 500;
+
+  /** Exceeded only by the keys of the last lease. */
+  static final int MAX_KEYS_PER_COMMAND = 2_000;
 
   private static final class Term {
     final long number;
@@ -38,9 +43,15 @@ final class LeaseExpirer {
   private final GroupResolver groups;
   private final LeaseHolders holders;
   private final long extensionMillis;
+  private final Executor checkThread;
   private final Map<Integer, Term> terms = new ConcurrentHashMap<>();
 
-  LeaseExpirer(GroupResolver groups, LeaseHolders holders, long extensionMillis) {
+  /**
+   * @param checkThread the thread that calls {@link #check()}
+   */
+  LeaseExpirer(
+      GroupResolver groups, LeaseHolders holders, long extensionMillis, Executor checkThread) {
+    this.checkThread = checkThread;
     this.groups = groups;
     this.holders = holders;
     this.extensionMillis = extensionMillis;
@@ -52,9 +63,13 @@ final class LeaseExpirer {
     holders.forEach(
         (groupId, machine) -> {
           seen.add(groupId);
-          groups.byId(groupId).ifPresent(group -> check(groupId, group.server(), machine));
+          check(groupId, machine);
         });
     terms.keySet().retainAll(seen);
+  }
+
+  private void check(int groupId, KeyValueStateMachine machine) {
+    groups.byId(groupId).ifPresent(group -> check(groupId, group.server(), machine));
   }
 
   private void check(int groupId, RaftServer server, KeyValueStateMachine machine) {
@@ -76,16 +91,34 @@ final class LeaseExpirer {
     if (!term.extended) {
       propose(term, new KvCommand.LeaseExtend(extensionMillis));
     } else {
-      List<KvCommand.ExpiredLease> expired = machine.expiredLeases(MAX_EXPIRED_AT_ONCE);
-      if (!expired.isEmpty()) {
-        propose(term, new KvCommand.LeaseExpire(expired));
-      }
+      expire(groupId, term, machine);
     }
   }
 
-  private static void propose(Term term, KvCommand command) {
+  /** Goes on without a pause while more have expired, since one of them may hold a lock. */
+  private void expire(int groupId, Term term, KeyValueStateMachine machine) {
+    List<KvCommand.ExpiredLease> expired = machine.expiredLeases(MAX_LEASES_PER_COMMAND + 1);
+    if (expired.isEmpty()) {
+      return;
+    }
+    int count = 0;
+    long keys = 0;
+    while (count < Math.min(expired.size(), MAX_LEASES_PER_COMMAND)
+        && keys < MAX_KEYS_PER_COMMAND) {
+      keys +=
+          machine.lease(expired.get(count++).leaseId()).map(lease -> lease.keys().size()).orElse(0);
+    }
+    CompletableFuture<?> applied =
+        propose(term, new KvCommand.LeaseExpire(expired.subList(0, count)));
+    if (count < expired.size()) {
+      applied.thenRunAsync(
+          () -> holders.find(groupId).ifPresent(now -> check(groupId, now)), checkThread);
+    }
+  }
+
+  private static CompletableFuture<?> propose(Term term, KvCommand command) {
     term.proposing = true;
-    term.server
+    return term.server
         .append(command.encode())
         .whenComplete(
             (result, failure) -> {

@@ -117,7 +117,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   public void hashKV(HashKVRequest request, StreamObserver<HashKVResponse> observer) {
     GroupEndpoint group = CallContext.GROUP.get();
     Caller caller = Caller.current();
-    calls.answer(
+    calls.answerRead(
         observer,
         () -> {
           KeyValueStateMachine store = group.restoredStore();
@@ -140,7 +140,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   public void hash(HashRequest request, StreamObserver<HashResponse> observer) {
     GroupEndpoint group = CallContext.GROUP.get();
     Caller caller = Caller.current();
-    calls.answer(
+    calls.answerRead(
         observer,
         () -> {
           KeyValueStateMachine store = group.restoredStore();

@@ -108,18 +108,17 @@ public final class UnaryCalls {
   }
 
   /**
-   * Responds to a read. If the client has too many unread responses, the read is repeated later,
-   * see {@link UnreadResponses}. Must be called before the service method returns.
+   * Responds to a read that may take long. If the client has too many unread responses, the read is
+   * repeated later, see {@link UnreadResponses}. Must be called before the service method returns.
    */
   <T extends MessageLite> void answerRead(StreamObserver<T> observer, Callable<T> read) {
-    answerRead(observer, unread(observer), read, Runnable::run);
+    answerRead(observer, CompletableFuture.completedFuture(null), read);
   }
 
   /** Responds to a read after the read barrier, with a timeout like {@link #answerLater}. */
   <T extends MessageLite> void answerRead(
       StreamObserver<T> observer, CompletableFuture<Void> barrier, Callable<T> read) {
-    PendingAnswer<Void> answer =
-        pendingRead(observer, read, CallContext.EXECUTOR.get(), Runnable::run);
+    PendingAnswer<Void> answer = pendingRead(observer, read, readExecutor(), Runnable::run);
     barrier.whenCompleteAsync(answer, answer.executor);
   }
 
@@ -144,8 +143,7 @@ public final class UnaryCalls {
       CompletableFuture<Void> barrier,
       BooleanSupplier isShort,
       Callable<T> read) {
-    PendingAnswer<Void> answer =
-        pendingRead(observer, read, CallContext.EXECUTOR.get(), Runnable::run);
+    PendingAnswer<Void> answer = pendingRead(observer, read, readExecutor(), Runnable::run);
     answer.isShort = isShort;
     barrier.whenCompleteAsync(answer::acceptBySize, CallContext.SHORT_TASKS.get());
   }
@@ -184,6 +182,10 @@ public final class UnaryCalls {
     } else {
       end(observer, response.get());
     }
+  }
+
+  private static Executor readExecutor() {
+    return CallContext.UNREAD_RESPONSES.get().readExecutor();
   }
 
   private static UnreadResponses.Call unread(StreamObserver<?> observer) {

@@ -1,6 +1,7 @@
 package io.multiraft.node.kv;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
@@ -22,5 +23,10 @@ public final class LeaseHolders {
   /** Calls the visitor for each group id and its state machine. */
   public void forEach(BiConsumer<Integer, KeyValueStateMachine> visitor) {
     machines.forEach(visitor);
+  }
+
+  /** Returns the state machine of a group, if it has leases. */
+  public Optional<KeyValueStateMachine> find(int groupId) {
+    return Optional.ofNullable(machines.get(groupId));
   }
 }

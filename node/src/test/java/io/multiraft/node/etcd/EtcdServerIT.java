@@ -18,6 +18,7 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
@@ -462,6 +463,31 @@ class EtcdServerIT {
     group.silent = false;
     LockGrpc.newBlockingStub(channel).unlock(UnlockRequest.newBuilder().setKey(KEY).build());
     assertThat(ends).as("all others wait on").isEmpty();
+  }
+
+  /** Watches, renewals and locks run on the same threads as a call for the status. */
+  @Test
+  void longReadsDoNotHoldUpOtherCalls() throws Exception {
+    ManagedChannel channel = connect(port(Optional.of("team-a.default"), 60_000).port());
+    CountDownLatch reading = new CountDownLatch(2);
+    CompletableFuture<Void> finish = new CompletableFuture<>();
+    group.onRead =
+        () -> {
+          reading.countDown();
+          finish.join();
+        };
+    MaintenanceGrpc.MaintenanceFutureStub maintenance = MaintenanceGrpc.newFutureStub(channel);
+    Future<?> first = maintenance.hashKV(HashKVRequest.getDefaultInstance());
+    Future<?> second = maintenance.hashKV(HashKVRequest.getDefaultInstance());
+    try {
+      assertThat(reading.await(30, TimeUnit.SECONDS)).isTrue();
+
+      assertThat(maintenance.status(StatusRequest.getDefaultInstance()))
+          .succeedsWithin(30, TimeUnit.SECONDS);
+    } finally {
+      finish.complete(null);
+    }
+    assertThat(first.get(30, TimeUnit.SECONDS)).isEqualTo(second.get(30, TimeUnit.SECONDS));
   }
 
   /** The event loops end next, and a worker that writes to its client then would throw. */

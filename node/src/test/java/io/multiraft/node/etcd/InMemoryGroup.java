@@ -55,6 +55,9 @@ public final class InMemoryGroup implements RaftServer {
   /** Runs in the thread that calls readBarrier. */
   volatile Runnable onReadBarrier = () -> {};
 
+  /** Runs in the thread that is about to read the state. */
+  volatile Runnable onRead = () -> {};
+
   volatile int appends;
 
   volatile Role role = Role.LEADER;
@@ -175,6 +178,7 @@ public final class InMemoryGroup implements RaftServer {
 
   @Override
   public StateMachine restoredStateMachine() {
+    onRead.run();
     if (restoring) {
       throw new RaftException(RaftException.Reason.STOPPED, "it is being restored");
     }

@@ -37,10 +37,10 @@ class KvServiceReadsTest {
 
     Context.current()
         .withValue(CallContext.GROUP, group.endpoint())
-        .withValue(CallContext.EXECUTOR, forWorkers::add)
         .withValue(CallContext.SHORT_TASKS, Runnable::run)
         .withValue(
-            CallContext.UNREAD_RESPONSES, new UnreadResponses(Runnable::run, ReadBudget.forHeap()))
+            CallContext.UNREAD_RESPONSES,
+            new UnreadResponses(forWorkers::add, ReadBudget.forHeap()))
         .run(inTxn ? this::readInTxn : this::read);
 
     assertThat(forWorkers).hasSize(tasks);

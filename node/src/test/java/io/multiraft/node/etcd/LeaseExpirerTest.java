@@ -10,11 +10,15 @@ import io.multiraft.node.RaftException;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.Lease;
 import io.multiraft.node.raft.Role;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lease expiry with a simulated clock. */
 class LeaseExpirerTest {
@@ -24,6 +28,7 @@ class LeaseExpirerTest {
   private static final long EXTENSION_MILLIS = 3_000;
 
   private long nowNanos;
+  private final Queue<Runnable> nextChecks = new ArrayDeque<>();
   private final InMemoryGroup group = new InMemoryGroup(GROUP, "g", "uid", () -> nowNanos);
   private final LeaseExpirer keeper =
       new LeaseExpirer(
@@ -44,25 +49,27 @@ class LeaseExpirerTest {
             }
           },
           group.leaseHolders,
-          EXTENSION_MILLIS);
+          EXTENSION_MILLIS,
+          nextChecks::add);
 
   private void passes(long seconds) {
     nowNanos += TimeUnit.SECONDS.toNanos(seconds);
   }
 
   private void grant() {
+    grant(LEASE, 1);
+  }
+
+  private void grant(long id, int keys) {
     group.append(
         new KvCommand.LeaseGrant(
-                LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(TTL_SECONDS).build())
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(TTL_SECONDS).build())
             .encode());
-    group.append(
-        new KvCommand.Put(
-                PutRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("leased"))
-                    .setValue(ByteString.EMPTY)
-                    .setLease(LEASE)
-                    .build())
-            .encode());
+    for (int i = 0; i < keys; i++) {
+      ByteString key = ByteString.copyFromUtf8(id + "/" + i);
+      group.append(
+          new KvCommand.Put(PutRequest.newBuilder().setKey(key).setLease(id).build()).encode());
+    }
   }
 
   private Optional<Lease> lease() {
@@ -81,6 +88,40 @@ class LeaseExpirerTest {
     keeper.check();
     assertThat(lease()).isEmpty();
     assertThat(group.store.revision()).as("its key was deleted").isEqualTo(revision + 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, " + LeaseExpirer.MAX_LEASES_PER_COMMAND,
+    LeaseExpirer.MAX_KEYS_PER_COMMAND / 2 + ", 2",
+    2 * LeaseExpirer.MAX_KEYS_PER_COMMAND + ", 1"
+  })
+  void revokesManyInSmallCommandsWithoutAPause(int keysEach, int leasesPerCommand) {
+    for (int id = 1; id <= 3 * leasesPerCommand; id++) {
+      grant(id, keysEach);
+    }
+    passes(TTL_SECONDS);
+
+    keeper.check();
+
+    for (int commandsLeft = 2; commandsLeft > 0; commandsLeft--) {
+      assertThat(group.store.leases()).hasSize(commandsLeft * leasesPerCommand);
+      nextChecks.remove().run();
+    }
+    assertThat(group.store.leases()).isEmpty();
+    assertThat(nextChecks).isEmpty();
+  }
+
+  @Test
+  void pausesAfterARefusedCommand() {
+    grant(1, LeaseExpirer.MAX_KEYS_PER_COMMAND);
+    grant();
+    passes(TTL_SECONDS);
+    group.failure = new RaftException(RaftException.Reason.OVERLOADED, "a test");
+
+    keeper.check();
+
+    assertThat(nextChecks).isEmpty();
   }
 
   @Test

@@ -73,12 +73,10 @@ class UnaryCallsTest {
           public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
             Context.current()
                 .withValues(
-                    CallContext.EXECUTOR,
-                    forWorkers::add,
                     CallContext.SHORT_TASKS,
                     Runnable::run,
                     CallContext.UNREAD_RESPONSES,
-                    new UnreadResponses(Runnable::run, ReadBudget.forHeap()))
+                    new UnreadResponses(forWorkers::add, ReadBudget.forHeap()))
                 .run(
                     () ->
                         calls.answerReadBySize(

@@ -9,6 +9,7 @@ import java.net.SocketAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Attaches per-connection state to the attributes of gRPC calls. grpc-java shows its transport
@@ -75,8 +76,13 @@ public final class ConnectionRegistry extends ServerTransportFilter {
 
   private final ConcurrentMap<Addresses, ConnectionState> byAddresses = new ConcurrentHashMap<>();
   private final ReadBudget readBudget;
+  private final Supplier<Executor> readExecutors;
 
-  public ConnectionRegistry(ReadBudget readBudget) {
+  /**
+   * @param readExecutors creates the executor for the long reads of a connection
+   */
+  public ConnectionRegistry(ReadBudget readBudget, Supplier<Executor> readExecutors) {
+    this.readExecutors = readExecutors;
     this.readBudget = readBudget;
   }
 
@@ -153,7 +159,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
         requests,
         executor,
         shortTasks,
-        new UnreadResponses(executor, readBudget),
+        new UnreadResponses(readExecutors.get(), readBudget),
         new RequestMemoryLimit(StreamLimit.of(connection)),
         goAway,
         channels);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Limits the large responses to reads that all connections of a node hold. When many clients list
@@ -21,21 +22,20 @@ public final class ReadBudget {
   /** So many responses fit whatever their size, so that one does not hold up all others. */
   static final int MIN_RESPONSES = 4;
 
-  /** Any one key fits. Such responses pass the queue until twice the budget is used. */
-  static final int MAX_PREFERRED_BYTES = 2 << 20;
+  /** Any one key fits. Such responses have a queue and room of their own. */
+  static final int MAX_MEDIUM_BYTES = 2 << 20;
 
   private record Waiter(long bytes, Runnable onGranted) {}
 
   private record Grant(long bytes, long endTick) {}
 
   private final long maxBytes;
-  private final Map<Object, Waiter> waiting = new LinkedHashMap<>();
-  private final Map<Object, Grant> granted = new HashMap<>();
-  private long grantedBytes;
+  private final Lane medium = new Lane();
+  private final Lane large = new Lane();
   private long ticks;
 
   /**
-   * @param maxBytes reads wait while this much is granted
+   * @param maxBytes reads wait while this much is granted to responses of their kind
    */
   ReadBudget(long maxBytes) {
     this.maxBytes = maxBytes;
@@ -52,19 +52,46 @@ public final class ReadBudget {
    * @param onGranted runs once a queued call has its room; must not block
    */
   synchronized boolean acquire(Object call, int responseBytes, Runnable onGranted) {
-    long bytes = Math.min(responseBytes, maxBytes / MIN_RESPONSES);
-    if (grantedBytes >= (responseBytes <= MAX_PREFERRED_BYTES ? 2 * maxBytes : maxBytes)) {
-      waiting.put(call, new Waiter(bytes, onGranted));
-      return false;
-    }
-    grant(call, bytes);
-    return true;
+    Lane lane = responseBytes <= MAX_MEDIUM_BYTES ? medium : large;
+    return lane.acquire(call, Math.min(responseBytes, maxBytes / MIN_RESPONSES), onGranted);
   }
 
   /** Frees the call's room, or its place in the queue, if it has any. */
   void release(Object call) {
     List<Runnable> next = new ArrayList<>();
     synchronized (this) {
+      medium.release(call, next);
+      large.release(call, next);
+    }
+    next.forEach(Runnable::run);
+  }
+
+  /** Frees the room of responses that have had it for too long. */
+  public void tick() {
+    List<Object> expired;
+    synchronized (this) {
+      ticks++;
+      expired = Stream.concat(medium.expired(), large.expired()).toList();
+    }
+    expired.forEach(this::release);
+  }
+
+  /** No call passes another, so each waits only for those that were there before it. */
+  private final class Lane {
+    private final Map<Object, Waiter> waiting = new LinkedHashMap<>();
+    private final Map<Object, Grant> granted = new HashMap<>();
+    private long grantedBytes;
+
+    boolean acquire(Object call, long bytes, Runnable onGranted) {
+      if (grantedBytes >= maxBytes) {
+        waiting.put(call, new Waiter(bytes, onGranted));
+        return false;
+      }
+      grant(call, bytes);
+      return true;
+    }
+
+    void release(Object call, List<Runnable> next) {
       waiting.remove(call);
       Grant ended = granted.remove(call);
       grantedBytes -= ended == null ? 0 : ended.bytes();
@@ -75,22 +102,14 @@ public final class ReadBudget {
         next.add(waiter.onGranted());
       }
     }
-    next.forEach(Runnable::run);
-  }
 
-  private void grant(Object call, long bytes) {
-    granted.put(call, new Grant(bytes, ticks + MAX_TICKS));
-    grantedBytes += bytes;
-  }
-
-  /** Frees the room of responses that have had it for too long. */
-  public void tick() {
-    List<Object> expired;
-    synchronized (this) {
-      ticks++;
-      expired =
-          granted.keySet().stream().filter(call -> granted.get(call).endTick() <= ticks).toList();
+    private void grant(Object call, long bytes) {
+      granted.put(call, new Grant(bytes, ticks + MAX_TICKS));
+      grantedBytes += bytes;
     }
-    expired.forEach(this::release);
+
+    Stream<Object> expired() {
+      return granted.keySet().stream().filter(call -> granted.get(call).endTick() <= ticks);
+    }
   }
 }

@@ -34,12 +34,17 @@ public final class UnreadResponses {
   private long writeBytes;
 
   /**
-   * @param executor where reads are repeated
+   * @param executor runs long reads, and repeats those that had to wait
    * @param nodeBudget large reads need room there, too
    */
   public UnreadResponses(Executor executor, ReadBudget nodeBudget) {
     this.nodeBudget = nodeBudget;
     this.executor = executor;
+  }
+
+  /** Runs the connection's reads that may take long. */
+  public Executor readExecutor() {
+    return executor;
   }
 
   /** A call with a single response. */

@@ -129,14 +129,20 @@ class UnreadResponsesTest {
   }
 
   @Test
-  void singleKeysPassLongListsUpToTwiceTheBudget() {
-    fillNode();
+  void singleKeysAndLongListsDoNotWaitForEachOther() {
+    List<UnreadResponses.Call> lists = fillNode();
     read("list", HALF);
     for (int i = 0; i < 20; i++) {
-      read(onOtherConnection(), "key", ReadBudget.MAX_PREFERRED_BYTES);
+      read(onOtherConnection(), "key", ReadBudget.MAX_MEDIUM_BYTES);
     }
 
     assertThat(sent).containsOnly("key").hasSize(8);
+    lists.get(0).release();
+    assertThat(sent).endsWith("list");
+    for (int i = 0; i <= ReadBudget.MAX_TICKS; i++) {
+      node.tick();
+    }
+    assertThat(sent).as("unread keys count for a limited time, too").hasSize(17);
   }
 
   private UnreadResponses.Call onOtherConnection() {

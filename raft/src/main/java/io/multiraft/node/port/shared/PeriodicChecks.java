@@ -2,6 +2,7 @@ package io.multiraft.node.port.shared;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,15 @@ public final class PeriodicChecks implements AutoCloseable {
   /** Runs a check repeatedly, with this delay before each run. */
   public void every(long millis, Runnable check) {
     timer.scheduleWithFixedDelay(() -> run(check), millis, millis, TimeUnit.MILLISECONDS);
+  }
+
+  /** Runs a check once, between the others; not at all after {@link #close}. */
+  public void once(Runnable check) {
+    try {
+      timer.execute(() -> run(check));
+    } catch (RejectedExecutionException e) {
+      // closed
+    }
   }
 
   private void run(Runnable check) {
