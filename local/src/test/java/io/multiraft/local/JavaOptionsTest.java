@@ -49,6 +49,12 @@ class JavaOptionsTest {
     assertThat(flag(start(script, option), flag)).startsWith(value);
   }
 
+  @Test
+  void smallNodeHasNoSerialCollectorUnlessAsked() throws Exception {
+    assertThat(flag(start(NODE, "-XX:ActiveProcessorCount=1"), "UseG1GC")).isEqualTo("true");
+    assertThat(flag(start(NODE, "-XX:+UseSerialGC"), "UseG1GC")).isEqualTo("false");
+  }
+
   /** Java would print each of its commands for the compiler before the node's own output. */
   @Test
   void compilerLeavesOutClassLoadingQuietly() throws Exception {
