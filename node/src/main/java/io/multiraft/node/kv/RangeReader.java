@@ -10,6 +10,7 @@ import io.etcd.jetcd.api.ResponseHeader;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /** Executes range requests on a store. */
@@ -39,15 +40,25 @@ final class RangeReader {
             .setCount(found.count());
     List<KeyValue> kvs = found.first();
     kvs.removeIf(revisionFilter(request).negate());
-    sorter(request).ifPresent(kvs::sort);
-    if (request.getLimit() > 0 && kvs.size() > request.getLimit()) {
-      kvs = kvs.subList(0, (int) request.getLimit());
-      response.setMore(true);
-    }
-    for (KeyValue kv : kvs) {
+    int count =
+        (int) (request.getLimit() > 0 ? Math.min(request.getLimit(), kvs.size()) : kvs.size());
+    response.setMore(count < kvs.size());
+    for (KeyValue kv : first(kvs, count, sorter(request))) {
       response.addKvs(request.getKeysOnly() ? kv.toBuilder().clearValue().build() : kv);
     }
     return response.build();
+  }
+
+  /**
+   * Equal ones stay in the order of their keys. Locks and queues ask for one, which needs no sort.
+   */
+  private static List<KeyValue> first(
+      List<KeyValue> kvs, int count, Optional<Comparator<KeyValue>> order) {
+    if (count == 1 && order.isPresent()) {
+      return List.of(kvs.stream().reduce(BinaryOperator.minBy(order.get())).orElseThrow());
+    }
+    order.ifPresent(kvs::sort);
+    return kvs.subList(0, count);
   }
 
   /** Returns how many of the first keys decide what the response contains. */

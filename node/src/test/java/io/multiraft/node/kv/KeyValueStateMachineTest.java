@@ -171,6 +171,11 @@ class KeyValueStateMachineTest {
     } else {
       assertThat(sorted).isEqualTo(expected);
     }
+    for (int limit = 1; limit <= 4 && order != SortOrder.NONE; limit++) {
+      RangeResponse first = range(all().setSortTarget(target).setSortOrder(order).setLimit(limit));
+      assertThat(keys(first)).isEqualTo(sorted.substring(0, limit));
+      assertThat(first.getMore()).isEqualTo(limit < 4);
+    }
   }
 
   @Test
