@@ -28,11 +28,17 @@ final class LeaseExpirer {
   /** Exceeded only by the keys of the last lease. */
   static final int MAX_KEYS_PER_COMMAND = 2_000;
 
+  /** A search looks at all leases, so it is not repeated for each command. */
+  private static final int MAX_BACKLOG = 100 * MAX_LEASES_PER_COMMAND;
+
   private static final class Term {
     final long number;
     final RaftServer server;
     volatile boolean extended;
     volatile boolean proposing;
+
+    /** Found to be expired, and not proposed yet. */
+    List<KvCommand.ExpiredLease> backlog = List.of();
 
     Term(long number, RaftServer server) {
       this.number = number;
@@ -97,7 +103,8 @@ final class LeaseExpirer {
 
   /** Goes on without a pause while more have expired, since one of them may hold a lock. */
   private void expire(int groupId, Term term, KeyValueStateMachine machine) {
-    List<KvCommand.ExpiredLease> expired = machine.expiredLeases(MAX_LEASES_PER_COMMAND + 1);
+    List<KvCommand.ExpiredLease> expired =
+        term.backlog.isEmpty() ? machine.expiredLeases(MAX_BACKLOG) : term.backlog;
     if (expired.isEmpty()) {
       return;
     }
@@ -108,11 +115,12 @@ final class LeaseExpirer {
       keys +=
           machine.lease(expired.get(count++).leaseId()).map(lease -> lease.keys().size()).orElse(0);
     }
+    term.backlog = List.copyOf(expired.subList(count, expired.size()));
     CompletableFuture<?> applied =
         propose(term, new KvCommand.LeaseExpire(expired.subList(0, count)));
-    if (count < expired.size()) {
-      applied.thenRunAsync(
-          () -> holders.find(groupId).ifPresent(now -> check(groupId, now)), checkThread);
+    if (!term.backlog.isEmpty()) {
+      Runnable next = () -> holders.find(groupId).ifPresent(now -> check(groupId, now));
+      applied.thenRun(() -> checkThread.execute(next));
     }
   }
 

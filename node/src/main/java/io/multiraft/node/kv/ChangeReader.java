@@ -4,7 +4,8 @@ import io.etcd.jetcd.api.KeyValue;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
@@ -32,9 +33,6 @@ final class ChangeReader {
   /** Steps to find the first key of a range. Each key and each change in the log take one. */
   private static final int STEPS_PER_RANGE = 16;
 
-  /** Of one search. Later ones are left to the next read. */
-  static final int MAX_FOUND_REVISIONS = 4_096;
-
   private final RevisionStore store;
   private final KeySet keys;
   private final long maxBytes;
@@ -58,8 +56,8 @@ final class ChangeReader {
     upToRevision = fromRevision - 1;
     for (long enough = SPARSE_RATIO; hasMore(newest); enough = 2 * skipped) {
       scanUntilSkipped(enough, newest);
-      if (hasMore(newest) && isSearchFaster(fromRevision, newest) && readFromHistories(newest)) {
-        break;
+      if (hasMore(newest) && historiesHaveUnread() && isSearchFaster(fromRevision, newest)) {
+        searchRevisions(newest).ifPresent(found -> readRevisions(found, newest));
       }
     }
     store.checkChangesKept(fromRevision);
@@ -119,41 +117,30 @@ final class ChangeReader {
     }
   }
 
-  /** Returns false if the log must be scanned: up to the compacted revision, it may have more. */
-  private boolean readFromHistories(long newest) {
-    NavigableSet<Long> revisions = new TreeSet<>();
-    long last = newest;
-    for (KeyRange range : keys.ranges()) {
-      for (KeyHistory history : store.histories(range)) {
-        if (history.changedBetween(upToRevision + 1, last)) {
-          last = addRevisions(history, last, revisions);
-        }
-      }
-    }
-    boolean isComplete = store.compactedRevision() <= upToRevision; // checked last
-    if (isComplete) {
-      readRevisions(revisions, last);
-    }
-    return isComplete;
+  /** Up to the compacted revision, the log may have more than the histories. */
+  private boolean historiesHaveUnread() {
+    return store.compactedRevision() <= upToRevision;
   }
 
-  /** Adds the unread ones up to a revision; returns up to which one all had room. */
-  private long addRevisions(KeyHistory history, long lastRevision, NavigableSet<Long> revisions) {
-    long last = lastRevision;
-    for (KeyValue version : history.between(upToRevision + 1, last)) {
-      if (version.getModRevision() > last) {
-        break;
-      }
-      revisions.add(version.getModRevision());
-      if (revisions.size() > MAX_FOUND_REVISIONS) {
-        last = revisions.pollLast() - 1;
+  /** Returns the unread revisions that changed the keys; empty if the scan must go on. */
+  private Optional<SortedSet<Long>> searchRevisions(long newest) {
+    SortedSet<Long> revisions = new TreeSet<>();
+    long versionsLeft = skipped; // so that a search in vain costs about as much as the scan so far
+    for (KeyRange range : keys.ranges()) {
+      for (KeyHistory history : store.histories(range)) {
+        List<KeyValue> versions = history.between(upToRevision + 1, newest);
+        versionsLeft -= versions.size();
+        if (versionsLeft < 0) {
+          return Optional.empty();
+        }
+        versions.forEach(version -> revisions.add(version.getModRevision()));
       }
     }
-    return last;
+    return historiesHaveUnread() ? Optional.of(revisions) : Optional.empty(); // compacted meanwhile
   }
 
   /** Only the log has the order of the changes within a revision. */
-  private void readRevisions(NavigableSet<Long> revisions, long lastRevision) {
+  private void readRevisions(SortedSet<Long> revisions, long newest) {
     for (long revision : revisions) {
       if (isFull()) {
         return;
@@ -161,6 +148,6 @@ final class ChangeReader {
       upToRevision = revision - 1;
       scan(revision, this::isFull);
     }
-    upToRevision = lastRevision;
+    upToRevision = newest;
   }
 }

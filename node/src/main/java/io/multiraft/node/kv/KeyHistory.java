@@ -61,18 +61,13 @@ final class KeyHistory {
     return existsSince <= revision || at(revision) != null;
   }
 
-  /** Whether there is a version or deletion between two revisions, both included. */
-  boolean changedBetween(long from, long to) {
-    Versions seen = versions;
-    int index = lastAtOrBelow(seen, to);
-    return index >= 0 && seen.array[index].getModRevision() >= from;
-  }
-
   /** The versions and deletions between two revisions, both included. */
   List<KeyValue> between(long from, long to) {
     Versions seen = versions;
-    return Arrays.asList(seen.array)
-        .subList(lastAtOrBelow(seen, from - 1) + 1, lastAtOrBelow(seen, to) + 1);
+    int first = lastAtOrBelow(seen, from - 1) + 1;
+    return first == seen.size
+        ? List.of()
+        : Arrays.asList(seen.array).subList(first, lastAtOrBelow(seen, to) + 1);
   }
 
   void append(KeyValue version) {

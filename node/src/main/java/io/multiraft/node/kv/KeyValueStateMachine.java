@@ -360,6 +360,7 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   @Override
   public boolean isQuick(List<CommittedEntry> batch) {
     return !store.hasVersionsToFree()
+        && !sweeper.isBusy()
         && listeners.size() <= MAX_QUICKLY_NOTIFIED
         && QuickWork.isQuick(store, batch);
   }

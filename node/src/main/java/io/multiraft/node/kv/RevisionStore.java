@@ -13,13 +13,13 @@ import java.util.function.LongSupplier;
 /**
  * All keys with their histories. A new store has revision 1.
  *
- * <p>One writer, any number of readers, no lock. A reader takes the published revision once and
- * reads each key's history at that revision, so it sees a consistent state and never blocks the
- * writer. The writer's changes have the next revision, and become visible together when {@link
- * #publish()} increments the revision. Only a compaction removes versions: it raises the compacted
- * revision first, and readers check that again after their scan ({@link #checkReadable}). A reader
- * that cannot retry, such as a snapshot, takes a {@link Pin}, which keeps everything readable until
- * it is closed.
+ * <p>One writer at a time ({@link Sweeper}), and any number of readers without a lock. A reader
+ * takes the published revision once and reads each key's history at that revision, so it sees a
+ * consistent state and never blocks the writer. The writer's changes have the next revision, and
+ * become visible together when {@link #publish()} increments the revision. Only a compaction
+ * removes versions: it raises the compacted revision first, and readers check that again after
+ * their scan ({@link #checkReadable}). A reader that cannot retry, such as a snapshot, takes a
+ * {@link Pin}, which keeps everything readable until it is closed.
  */
 final class RevisionStore {
   /** Keeps compacted versions in memory. */
@@ -45,6 +45,9 @@ final class RevisionStore {
   /** Keys that a step of a sweep visits at least. Writes wait for it. */
   static final int SWEEP_STEP_KEYS = 256;
 
+  /** Half the size of the smallest version, so that writes cannot outrun a sweep. */
+  private static final int BYTES_PER_SWEPT_KEY = 64;
+
   private final KeyIndex keys = new KeyIndex();
   private final RevisionLog log = new RevisionLog();
   private final LeaseTable leases = new LeaseTable();
@@ -68,7 +71,7 @@ final class RevisionStore {
   /** Null if none is under way. */
   private Sweep sweep;
 
-  private long changesSinceSweepStep;
+  private long bytesSinceSweepStep;
 
   /** Versions that no read at this revision or later can see are freed. */
   private volatile long freedRevision = -1;
@@ -251,7 +254,7 @@ final class RevisionStore {
     changed = true;
     addVersion(history, previous, version);
     log.append(previous, version);
-    changesSinceSweepStep++;
+    bytesSinceSweepStep += KeyHistory.bytes(version);
   }
 
   private void addVersion(KeyHistory history, KeyValue previous, KeyValue version) {
@@ -278,8 +281,8 @@ final class RevisionStore {
   }
 
   /**
-   * Makes everything below this revision unreadable. The size shrinks at once, whenever this member
-   * frees the memory.
+   * Makes everything below this revision unreadable. The size shrinks at once, no matter when this
+   * member frees the memory.
    */
   void compact(long upToRevision) throws KvException {
     if (upToRevision <= compactedRevision) {
@@ -298,14 +301,13 @@ final class RevisionStore {
   }
 
   /**
-   * Frees some compacted versions that no pin can read: more after many changes, so that writes
-   * cannot outrun it. Writer only.
+   * Frees some compacted versions that no pin can read, and more after large batches. Writer only.
    *
    * @return whether more can be freed now
    */
   boolean freeCompacted() {
-    long maxKeys = SWEEP_STEP_KEYS + 2 * changesSinceSweepStep;
-    changesSinceSweepStep = 0;
+    long maxKeys = SWEEP_STEP_KEYS + bytesSinceSweepStep / BYTES_PER_SWEPT_KEY;
+    bytesSinceSweepStep = 0;
     if (freedRevision == compactedRevision) {
       return false; // the common case after each batch
     }

@@ -5,7 +5,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -26,7 +25,7 @@ final class Sweeper {
           new DefaultThreadFactory("kv-sweeper", true));
 
   /** Fair, so that a batch waits for one step at most. */
-  private final Lock writer = new ReentrantLock(true);
+  private final ReentrantLock writer = new ReentrantLock(true);
 
   private final Executor background;
   private final BooleanSupplier step;
@@ -50,6 +49,11 @@ final class Sweeper {
     } finally {
       writer.unlock();
     }
+  }
+
+  /** Whether a batch would have to wait now. */
+  boolean isBusy() {
+    return writer.isLocked();
   }
 
   private void sweepInBackground() {

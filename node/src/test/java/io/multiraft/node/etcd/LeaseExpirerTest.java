@@ -113,6 +113,19 @@ class LeaseExpirerTest {
   }
 
   @Test
+  void keepsLeaseRenewedBetweenTwoCommands() {
+    grant(1, LeaseExpirer.MAX_KEYS_PER_COMMAND);
+    grant();
+    passes(TTL_SECONDS);
+    keeper.check();
+
+    group.append(new KvCommand.LeaseKeepAlive(List.of(LEASE)).encode());
+    nextChecks.remove().run();
+
+    assertThat(group.store.leases()).map(Lease::id).containsExactly(LEASE);
+  }
+
+  @Test
   void pausesAfterARefusedCommand() {
     grant(1, LeaseExpirer.MAX_KEYS_PER_COMMAND);
     grant();

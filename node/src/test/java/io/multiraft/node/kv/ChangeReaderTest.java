@@ -39,7 +39,7 @@ class ChangeReaderTest {
   @Test
   void keepsToItsLimitAfterASearch() throws KvException {
     changeOthers(1_000);
-    for (int i = 0; i < 500; i++) {
+    for (int i = 0; i < 50; i++) {
       change("watched/a");
     }
 
@@ -75,16 +75,14 @@ class ChangeReaderTest {
   }
 
   @Test
-  void leavesWhatASearchCannotHoldToTheNextRead() throws KvException {
+  void scansOnIfASearchFindsMoreThanWasSkipped() throws KvException {
     changeOthers(1_000);
-    int count = 3 * ChangeReader.MAX_FOUND_REVISIONS;
-    for (int i = 0; i < count; i++) {
-      change("watched/" + i % 7);
+    for (int i = 0; i < 500; i++) {
+      change("watched/a");
     }
 
-    assertThat(new ChangeReader(store, WATCHED, Long.MAX_VALUE).readFrom(1).changes())
-        .hasSize(ChangeReader.MAX_FOUND_REVISIONS);
-    assertThat(readAll(WATCHED, 1, Integer.MAX_VALUE)).hasSize(count);
+    assertThat(new ChangeReader(store, WATCHED, MAX_BYTES).readFrom(1).changes()).isEmpty();
+    assertThat(readAll(WATCHED, 1, MAX_BYTES)).hasSize(500);
   }
 
   private static String[] numbered(String prefix, int count) {

@@ -41,7 +41,10 @@ public final class ReadBudget {
     this.maxBytes = maxBytes;
   }
 
-  /** An eighth of the heap's size, which is also Java's limit for the buffers outside of it. */
+  /**
+   * For each of the two kinds an eighth of the heap's size, which is also Java's limit for the
+   * buffers outside of it.
+   */
   public static ReadBudget forHeap() {
     return new ReadBudget(Runtime.getRuntime().maxMemory() / 8);
   }
