@@ -63,7 +63,7 @@ final class Clients {
   }
 
   CompletableFuture<Outcome> appendHere(List<byte[]> payloads) {
-    if (core.role != Role.LEADER || paused) {
+    if (core.role != Role.LEADER || paused || core.isDead()) {
       return CompletableFuture.completedFuture(Outcome.refused(Types.NOT_LEADER));
     }
     long last = 0;

@@ -115,6 +115,16 @@ class NuRaftClusterTest {
   }
 
   @Test
+  void killedLeaderRefusesWrites() throws Exception {
+    NuRaftServer only = start(1, new Options());
+    until("leads", () -> only.state().leads());
+
+    only.kill();
+
+    assertThat(append(only, 1).code()).isEqualTo(NuRaftServer.NOT_LEADER);
+  }
+
+  @Test
   void anotherLeadsWhenTheLeaderIsKilledAndItComesBack() throws Exception {
     NuRaftServer first = start(1, new Options());
     until("leads", () -> first.state().leads());
