@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
@@ -30,6 +31,8 @@ const (
 	shortTTLSeconds = 2
 
 	expiryPollInterval = 500 * time.Millisecond
+	steadyInterval     = 25 * time.Millisecond
+	steadyWriters      = 64
 )
 
 // largeStore takes the first group from no keys to many and back. Each step needs those before it,
@@ -41,6 +44,7 @@ type largeStore struct {
 	filled    int64
 	leases    []clientv3.LeaseID
 	stepsDone int
+	steady    *steadyLoad
 }
 
 // nextStep returns the line of its result, or nothing if all steps are done.
@@ -132,6 +136,24 @@ func (s *largeStore) put(ctx context.Context, first, end int) error {
 		_, err := s.client.all.Txn(ctx).Then(puts...).Commit()
 		return err
 	})
+}
+
+// startWrites puts 4,000 of the keys a second until stopWrites.
+func (s *largeStore) startWrites() {
+	s.steady = startSteadyLoad(steadyInterval, steadyWriters, func() error {
+		first := rand.N(storeKeys - keysPerTxn)
+		return s.put(s.client.groups[0], first, first+keysPerTxn)
+	})
+}
+
+// stopWrites returns the nanoseconds of the longest write, and how many failed.
+func (s *largeStore) stopWrites() (string, error) {
+	if s.steady == nil {
+		return "", errors.New("no writes were started")
+	}
+	longest, failed := s.steady.stop()
+	s.steady = nil
+	return fmt.Sprintf("%d %d", longest, failed), nil
 }
 
 // resumeWatches ends when each watch has skipped the changes of all other keys.

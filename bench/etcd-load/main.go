@@ -5,6 +5,7 @@
 // It takes the commands of io.multiraft.bench.load.Load on its standard input, and answers alike.
 // In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
 // watches open. "step" does the next step with a large store; after the last, its answer is empty.
+// "fill" only puts its keys, which are put again steadily from "start-writes" to "stop-writes".
 package main
 
 import (
@@ -78,6 +79,13 @@ func execute(client *client, load *workload, large *largeStore, line string) (st
 		return "", client.compact()
 	case "step":
 		return large.nextStep()
+	case "fill":
+		return "", large.fill(client.groups[0])
+	case "start-writes":
+		large.startWrites()
+		return "", nil
+	case "stop-writes":
+		return large.stopWrites()
 	case "verify":
 		return strconv.Itoa(len(load.slots)), load.verify()
 	}

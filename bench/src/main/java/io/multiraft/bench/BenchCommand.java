@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
 public final class BenchCommand implements Callable<Integer> {
   private static final String COLD_START = "cold-start";
   private static final String LARGE_STORE = "large-store";
+  private static final String ROLLOUT = "rollout";
   private static final List<String> TLS_SYSTEMS = List.of("multiraft", "etcd");
 
   @Option(
@@ -41,7 +42,8 @@ public final class BenchCommand implements Callable<Integer> {
           "Only these workloads: one-1, one-64, one-512, one-1024 (puts to one group, with so many"
               + " outstanding), gets-1, gets-64, gets-512, lists-64, txns-1, txns-64, watches-64 (puts with"
               + " 2,000 idle watches), hundred-512, thousand-1024 (for multiraft only when named here),"
-              + " cold-start (the first minute of new servers), large-store (500,000 keys; only when named here).")
+              + " cold-start (the first minute of new servers). Only when named here: large-store (500,000 keys),"
+              + " rollout (restarts with these keys).")
   private List<String> only = List.of();
 
   @Option(
@@ -62,7 +64,7 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--rounds",
       paramLabel = "N",
       description =
-          "Number of rounds for each system and workload, and of starts for cold-start and large-store.")
+          "Number of rounds for each system and workload, and of starts for cold-start, large-store and rollout.")
   private Integer rounds;
 
   @Option(names = "--millis", paramLabel = "N", description = "Duration of a round.")
@@ -138,6 +140,7 @@ public final class BenchCommand implements Callable<Integer> {
             sheets(),
             only.isEmpty() || only.contains(COLD_START) ? starts() : 0,
             only.contains(LARGE_STORE) ? starts() : 0,
+            only.contains(ROLLOUT) ? starts() : 0,
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
             millis != null ? millis : 1_000,
@@ -145,7 +148,8 @@ public final class BenchCommand implements Callable<Integer> {
             serverOptions(directory));
     if (plan.sections().isEmpty()
         && plan.coldStarts().isEmpty()
-        && plan.largeStoreTurns().isEmpty()) {
+        && plan.largeStoreTurns().isEmpty()
+        && plan.rolloutTurns().isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
           "none of --systems %s does any of --only %s"
@@ -186,7 +190,6 @@ public final class BenchCommand implements Callable<Integer> {
   }
 
   private int starts() {
-
     return rounds != null ? rounds : quick ? 1 : 3;
   }
 
@@ -204,7 +207,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   private List<Sheet> sheets() {
     List<String> names = new ArrayList<>(Sheet.ALL.stream().map(Sheet::name).toList());
-    names.addAll(List.of(COLD_START, LARGE_STORE));
+    names.addAll(List.of(COLD_START, LARGE_STORE, ROLLOUT));
     check("--only", only, names);
     return Sheet.chosen(only);
   }

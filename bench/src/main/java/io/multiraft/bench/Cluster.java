@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 final class Cluster implements AutoCloseable {
   private static final int LIMIT_SECONDS = 90;
   private static final int STEP_LIMIT_SECONDS = 600;
+  private static final int DOWN_SECONDS = 10;
   private static final int POLL_MILLIS = 20;
   private static final int REST_MILLIS = 250;
   private static final int MAX_REST_LOOKS = 20;
@@ -152,6 +153,27 @@ final class Cluster implements AutoCloseable {
     return line.isEmpty()
         ? Optional.empty()
         : Optional.of(Finding.Step.parse(kind, line, largestServer().residentBytes()));
+  }
+
+  /** Puts the keys of a large store. */
+  void fill() throws IOException, InterruptedException {
+    load.command("fill", STEP_LIMIT_SECONDS, servers::obstacle);
+  }
+
+  /**
+   * Restarts a server under steady writes. The step lasts from its start until it answers a
+   * linearizable read.
+   */
+  Finding.Step restart(int id) throws IOException, InterruptedException {
+    command("start-writes");
+    servers.stop(id);
+    TimeUnit.SECONDS.sleep(DOWN_SECONDS);
+    long start = System.nanoTime();
+    servers.restart(id);
+    command("ready");
+    long nanos = System.nanoTime() - start;
+    String line = "%d %s restart server %d".formatted(nanos, command("stop-writes"), id);
+    return Finding.Step.parse(kind, line, largestServer().residentBytes());
   }
 
   private static long cpuNanos(List<ProcessStats> all) {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
  *
  * @param starts how often new servers of each system are measured; 0 for never
  * @param largeStores how often each system does the work with a large store
+ * @param rollouts how often the servers of each system are restarted with a large store
  * @param rounds of each system and sheet
  * @param millis of a round
  * @param warmUpMillis of a Java system with one group, for each kind of request; unmeasured
@@ -20,6 +21,7 @@ record Plan(
     List<Sheet> sheets,
     int starts,
     int largeStores,
+    int rollouts,
     List<SystemKind> systems,
     int rounds,
     int millis,
@@ -91,7 +93,6 @@ record Plan(
    * turn is short. Only the last is followed for a minute, and only Multiraft changes that long.
    */
   List<Start> coldStarts() {
-
     List<Start> all = new ArrayList<>();
     for (int left = starts; left > 0; left--) {
       for (SystemKind system : serverTurns(left)) {
@@ -104,10 +105,16 @@ record Plan(
 
   /** The systems that work with a large store, one after the other. */
   List<SystemKind> largeStoreTurns() {
-    return IntStream.range(0, largeStores)
-        .mapToObj(this::serverTurns)
-        .flatMap(List::stream)
-        .toList();
+    return allServerTurns(largeStores);
+  }
+
+  /** The systems whose servers are restarted, one after the other. */
+  List<SystemKind> rolloutTurns() {
+    return allServerTurns(rollouts);
+  }
+
+  private List<SystemKind> allServerTurns(int count) {
+    return IntStream.range(0, count).mapToObj(this::serverTurns).flatMap(List::stream).toList();
   }
 
   /** The servers for etcd's clients. Each round another one begins. */

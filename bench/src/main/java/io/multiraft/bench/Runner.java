@@ -63,6 +63,9 @@ final class Runner {
     for (SystemKind kind : plan.largeStoreTurns()) {
       attempt(kind, "large store", () -> measureLargeStore(kind));
     }
+    for (SystemKind kind : plan.rolloutTurns()) {
+      attempt(kind, "rollout", () -> measureRollout(kind));
+    }
   }
 
   void runColdStarts() throws IOException, InterruptedException {
@@ -210,17 +213,30 @@ final class Runner {
   private void measureLargeStore(SystemKind kind) throws IOException, InterruptedException {
     try (Cluster cluster = start(kind, 1)) {
       for (var next = cluster.nextStep(); next.isPresent(); next = cluster.nextStep()) {
-        Finding.Step step = next.get();
-        results.add(step);
-        say(
-            "%s, %s: %d ms, longest put %d ms",
-            kind.title(),
-            step.title(),
-            step.nanos() / 1_000_000,
-            step.longestPutNanos() / 1_000_000);
+        record(next.get());
         cluster.rest();
       }
     }
+  }
+
+  private void measureRollout(SystemKind kind) throws IOException, InterruptedException {
+    try (Cluster cluster = start(kind, 1)) {
+      cluster.fill();
+      for (int id = 1; id <= Servers.COUNT; id++) {
+        cluster.rest();
+        record(cluster.restart(id));
+      }
+    }
+  }
+
+  private void record(Finding.Step step) throws IOException {
+    results.add(step);
+    say(
+        "%s, %s: %d ms, longest put %d ms",
+        step.system().title(),
+        step.title(),
+        step.nanos() / 1_000_000,
+        step.longestPutNanos() / 1_000_000);
   }
 
   private void say(String format, Object... arguments) {

@@ -1,6 +1,7 @@
 package io.multiraft.bench;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ final class Servers implements AutoCloseable {
 
   private final SystemKind kind;
   private final Path directory;
+  private final List<ProcessBuilder> builders = new ArrayList<>();
   private final List<Process> processes = new ArrayList<>();
   private final List<CpuLimit> limits = new ArrayList<>();
 
@@ -65,7 +67,27 @@ final class Servers implements AutoCloseable {
       limits.add(limit);
       server.command(limit.around(command));
     }
+    builders.add(server);
     processes.add(server.start());
+  }
+
+  /** Stops a server as a kubelet does: with SIGTERM, and with SIGKILL after a grace period. */
+  void stop(int id) throws InterruptedException {
+    Process process = processes.get(id - 1);
+    process.destroy();
+    awaitExit(process);
+  }
+
+  /** Starts a stopped server with its data. */
+  void restart(int id) throws IOException {
+    Redirect log = Redirect.appendTo(log(id).toFile());
+    processes.set(id - 1, builders.get(id - 1).redirectOutput(log).start());
+  }
+
+  private static void awaitExit(Process process) throws InterruptedException {
+    if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+      process.destroyForcibly().waitFor();
+    }
   }
 
   private Path log(int id) {
@@ -111,9 +133,7 @@ final class Servers implements AutoCloseable {
     processes.forEach(kind == SystemKind.ETCD ? Process::destroyForcibly : Process::destroy);
     try {
       for (Process process : processes) {
-        if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-          process.destroyForcibly().waitFor();
-        }
+        awaitExit(process);
       }
     } catch (InterruptedException e) {
       processes.forEach(Process::destroyForcibly);

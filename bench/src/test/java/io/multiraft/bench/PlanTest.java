@@ -54,6 +54,7 @@ class PlanTest {
         Sheet.ALL,
         starts,
         starts,
+        starts,
         List.of(SystemKind.values()),
         1,
         1,

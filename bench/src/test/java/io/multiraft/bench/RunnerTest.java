@@ -14,7 +14,7 @@ class RunnerTest {
       throws Exception {
     List<SystemKind> systems = List.of(SystemKind.MULTIRAFT, SystemKind.ETCD);
     Plan threeStarts =
-        new Plan(List.of(), 3, 0, systems, 1, 1, 1, new ServerOptions("", 0, Optional.empty()));
+        new Plan(List.of(), 3, 0, 0, systems, 1, 1, 1, new ServerOptions("", 0, Optional.empty()));
     Results results = Results.create(unbuilt.resolve("results.json"));
 
     new Runner(unbuilt, unbuilt.resolve("run"), threeStarts, results).runColdStarts();

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,11 +17,33 @@ import org.junit.jupiter.api.io.TempDir;
 class ServersTest {
   @TempDir private Path home;
 
-  @Test
-  void eachServerRunsInItsOwnCgroup() throws IOException {
+  @BeforeEach
+  void writeScript() throws IOException {
     Path node = Files.createDirectory(home.resolve("bin")).resolve("multiraft-node");
     Files.writeString(node, "#!/bin/sh\necho $$\nexec cat\n");
     Files.setPosixFilePermissions(node, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  @Test
+  void restartsOneServerAndKeepsItsLog() throws Exception {
+    ServerOptions options = new ServerOptions("", 0, Optional.empty());
+    Path log = home.resolve("server-2.log");
+    try (Servers servers =
+        Servers.start(
+            SystemKind.MULTIRAFT, home, home, Endpoints.free(Servers.COUNT), 1, options)) {
+      await().until(() -> Files.readString(log).endsWith("\n"));
+
+      servers.stop(2);
+      assertThat(servers.obstacle().orElseThrow()).startsWith("server 2 has ended");
+      servers.restart(2);
+
+      await().until(() -> Files.readAllLines(log).size() == 2);
+      assertThat(servers.obstacle()).isEmpty();
+    }
+  }
+
+  @Test
+  void eachServerRunsInItsOwnCgroup() throws IOException {
     Path cpu = Files.createDirectory(home.resolve("cpu"));
     Path run = Files.createDirectory(home.resolve("run"));
     ServerOptions options = new ServerOptions("", 0.25, home, Optional.empty());
