@@ -62,7 +62,7 @@ public final class SnapshotCreator implements SnapshotCallback {
   private long bytesSince;
   private long notBeforeIndex;
 
-  /** Size of the last snapshot taken here, as far as it delays the next one. */
+  /** Size of the last snapshot written or restored here, as far as it delays the next one. */
   private long lastSnapshotBytes;
 
   private boolean inProgress;
@@ -114,6 +114,7 @@ public final class SnapshotCreator implements SnapshotCallback {
   /** The state machine has the durable state, and applies the commands after it anew. */
   public void restored() {
     bytesSince = 0;
+    updateDistance();
     beginIfDue();
   }
 
@@ -377,12 +378,18 @@ public final class SnapshotCreator implements SnapshotCallback {
         "failed to write the snapshot at index %d: %s".formatted(meta.index(), failure));
   }
 
+  /**
+   * A state on disk is synced at a cost that does not depend on its size; a custom log is in
+   * memory.
+   */
+  private void updateDistance() {
+    boolean mayGrow = !applier.isOnDisk() && !(group.log() instanceof CustomLogStorage);
+    lastSnapshotBytes = mayGrow ? saved.lastFileBytes() : 0;
+  }
+
   private void written(SnapshotMeta meta, long bytes, long fileBytes) {
-    // a state on disk is synced at a cost that does not depend on its size; a custom log is in
-    // memory
-    boolean distanceMayGrow = !applier.isOnDisk() && !(group.log() instanceof CustomLogStorage);
     saved.written(fileBytes);
-    lastSnapshotBytes = distanceMayGrow ? fileBytes : 0;
+    updateDistance();
     if (!stopped && isNewer(meta.index())) {
       replacing = false;
       long entries = meta.index() - saved.index();

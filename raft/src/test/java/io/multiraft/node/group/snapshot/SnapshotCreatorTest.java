@@ -47,6 +47,7 @@ class SnapshotCreatorTest {
   private static final SnapshotConfig CONFIG =
       SnapshotConfig.DEFAULT.withDistance(100, 1 << 20).withGrowingDistance();
 
+  private final SimulatedFiles files = new SimulatedFiles();
   private final Queue<Runnable> poolTasks = new ArrayDeque<>();
   private final Queue<Runnable> loopTasks = new ArrayDeque<>();
   private final List<LogEntry> entries = new ArrayList<>();
@@ -69,13 +70,14 @@ class SnapshotCreatorTest {
   }
 
   private void start(Supplier<StateMachine> machines) throws IOException {
-    SimulatedFiles files = new SimulatedFiles();
     files.createDirectories(Path.of("/data"));
     SnapshotStore store = SnapshotStore.open(files, Path.of("/data"), 0);
     WorkerPools pools =
         new WorkerPools(
             poolTasks::add, poolTasks::add, poolTasks::add, poolTasks::add, () -> nowNanos);
-    saved = new DurableSnapshots(7, store, log, BEGINNING, Optional.empty());
+    saved =
+        new DurableSnapshots(
+            7, store, log, BEGINNING, DurableSnapshots.find(store, 7, Optional.empty()));
     applier =
         new Applier(
             "group 7",
@@ -223,6 +225,22 @@ class SnapshotCreatorTest {
     commit(100);
     settle();
     assertThat(saved.index()).as("after a small one").isEqualTo(1_200);
+  }
+
+  @Test
+  void largeSnapshotDelaysTheNextOneAfterRestart() throws IOException {
+    writing = out -> out.write(new byte[256_000]);
+    commit(100);
+    settle();
+
+    start(Machine::new);
+    commit(900);
+    settle();
+    assertThat(saved.index()).isEqualTo(100);
+
+    commit(100);
+    settle();
+    assertThat(saved.index()).isEqualTo(1_100);
   }
 
   /** Its log is compacted after a sync, which costs no more for a large state. */
@@ -559,7 +577,9 @@ class SnapshotCreatorTest {
     }
 
     @Override
-    public void restore(InputStream in) {}
+    public void restore(InputStream in) throws IOException {
+      in.transferTo(OutputStream.nullOutputStream());
+    }
 
     @Override
     public void close() {}
