@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Followers that are receiving a snapshot, until they have caught up. The leader keeps its log from
- * the end of that snapshot on; otherwise a follower could need compacted entries again after each
- * snapshot and never catch up under steady writes. Used on the group's event loop.
+ * The followers for which a leader keeps its log. For one that is receiving a snapshot, it does so
+ * from the end of that snapshot on; otherwise the follower could need compacted entries again after
+ * each snapshot and never catch up under steady writes. Used on the group's event loop.
  */
 public final class LaggingFollowers {
   private static final int PATIENCE_ELECTION_TIMEOUTS = 5;
@@ -69,5 +69,25 @@ public final class LaggingFollowers {
     }
     snapshotIndices.keySet().retainAll(late);
     return from;
+  }
+
+  /**
+   * First entry that any follower lacks, also one that is silent because it restarts; {@link
+   * Long#MAX_VALUE} if there is none.
+   *
+   * @param oldestIndex followers that lack earlier entries do not count
+   * @param marginEntries how far behind a follower may have been that has never answered this
+   *     leader
+   */
+  long firstMissingIndex(long oldestIndex, long marginEntries) {
+    long first = Long.MAX_VALUE;
+    for (PeerStatus peer : peers.get()) {
+      boolean isKnown = peer.matchIndex() > 0;
+      long next = isKnown ? peer.matchIndex() + 1 : peer.nextIndex();
+      if (next >= oldestIndex) {
+        first = Math.min(first, isKnown ? next : Math.max(oldestIndex, next - marginEntries));
+      }
+    }
+    return first;
   }
 }

@@ -108,17 +108,21 @@ final class LogCompactor {
     long tail = fit((double) config.tailEntries(), (double) config.tailBytes(), meanBytes);
     int distances =
         log instanceof CustomLogStorage ? MAX_KEPT_DISTANCES_IN_MEMORY : MAX_KEPT_DISTANCES;
+    long snapshotEntries = SnapshotDistance.minEntries(config, meanBytes, snapshotBytes);
     long most =
         Math.max(
             fit(
                 (double) distances * config.distanceEntries(),
                 (double) distances * config.distanceBytes(),
                 meanBytes),
-            MAX_KEPT_GROWN_DISTANCES
-                * SnapshotDistance.minEntries(config, meanBytes, snapshotBytes));
+            MAX_KEPT_GROWN_DISTANCES * snapshotEntries);
     long keptIndex = Math.max(log.firstIndex(), newest.index() + 1 - tail);
     long oldestIndex = Math.max(log.firstIndex(), newest.index() + 1 - most);
-    return laggingFollowers.firstNeededIndex(keptIndex, oldestIndex);
+    // from here on, the log is smaller than the snapshot that a follower would get instead
+    long cheaperIndex = Math.max(log.firstIndex(), newest.index() + 1 - snapshotEntries);
+    return Math.min(
+        laggingFollowers.firstNeededIndex(keptIndex, oldestIndex),
+        laggingFollowers.firstMissingIndex(cheaperIndex, tail));
   }
 
   private static long fit(double maxEntries, double maxBytes, double meanBytes) {

@@ -18,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Server 2 receives the snapshot at index 100; at most 800 entries are kept for it. */
@@ -48,7 +50,11 @@ class LogCompactorTest {
             (proxy, method, arguments) -> method.getName().equals("log") ? log : "group 7");
     LaggingFollowers lagging = new LaggingFollowers(() -> List.of(follower), 1);
     lagging.track(2, 100);
-    compactor = new LogCompactor(group, lagging, SnapshotConfig.DEFAULT.withDistance(100, 1 << 20));
+    compactor =
+        new LogCompactor(
+            group,
+            lagging,
+            SnapshotConfig.DEFAULT.withDistance(100, 1 << 20).withGrowingDistance());
   }
 
   @AfterEach
@@ -102,5 +108,24 @@ class LogCompactorTest {
     follower = new PeerStatus(2, 0, 1, 1_000);
     compactor.compact(at(1_000), 100, 100, 0);
     assertThat(warnings()).isEmpty();
+  }
+
+  /** The snapshot is as large as 1,000 entries, and the last 100 are kept in any case. */
+  @ParameterizedTest
+  @CsvSource({
+    "5000, 5001, 4901",
+    "4500, 4700, 4501",
+    "4000, 4001, 4001",
+    "3999, 4700, 4901",
+    "0, 4500, 4400",
+    "0, 4050, 4001",
+    "0, 4000, 4901"
+  })
+  void keepsLogForSilentFollowerIfThatIsSmallerThanTheSnapshot(long match, long next, long kept) {
+    follower = new PeerStatus(3, match, next, 1_000);
+
+    compactor.compact(at(5_000), 100, 100, 257_000);
+
+    assertThat(firstIndex).isEqualTo(kept);
   }
 }
