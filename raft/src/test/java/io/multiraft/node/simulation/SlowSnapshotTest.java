@@ -15,7 +15,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A follower receives a snapshot slowly while the others continue and take newer ones. */
+/**
+ * A restarted follower receives a snapshot slowly while the others continue and take newer ones.
+ */
 @ExtendWith(SilentLog.class)
 class SlowSnapshotTest {
   private static final long WHILE_NANOS = 10 * ThreeNodes.ELECTION_NANOS;
@@ -38,6 +40,8 @@ class SlowSnapshotTest {
       nodes.network.cutOneWay(other, behind);
     }
     nodes.run(2 * WHILE_NANOS, Set.of(leader));
+    nodes.nodes.get(behind).kill();
+    nodes.nodes.get(behind).start();
     nodes.network.mendAll();
     nodes.dropped = this::isFirstPiece;
     while (sent.isEmpty()) { // until they have connected again
@@ -73,5 +77,34 @@ class SlowSnapshotTest {
     GroupLog log = ReplicaInspector.log(nodes.member(leader));
     assertThat(log.lastIndex()).isGreaterThan(sent.get(0) + 400);
     assertThat(log.lastIndex() - log.firstIndex()).isLessThan(50);
+  }
+
+  @Test
+  void isCaughtUpOnlyWithTheWritesDuringTheTransfer() {
+    long committed = nodes.member(leader).status().commitIndex();
+    nodes.network.breakAll(leader, behind);
+
+    long end = nodes.world.nowNanos() + WHILE_NANOS;
+    while (!nodes.member(behind).status().caughtUp()) {
+      assertThat(nodes.world.step(end)).as("in time").isTrue();
+    }
+
+    assertThat(nodes.member(behind).status().appliedIndex()).isGreaterThanOrEqualTo(committed);
+  }
+
+  @Test
+  void givesUpSnapshotAfterWhichTheLogWasCompacted() {
+    nodes.run(4 * WHILE_NANOS, Set.of(leader));
+    long overtaken = sent.get(0);
+
+    nodes.network.breakAll(leader, behind);
+    nodes.run(5 * WHILE_NANOS, Set.of());
+
+    assertThat(sent)
+        .filteredOn(index -> index == overtaken)
+        .as("only asked for the offset")
+        .hasSize(2);
+    assertThat(nodes.member(behind).status().appliedIndex())
+        .isEqualTo(nodes.member(leader).status().commitIndex());
   }
 }

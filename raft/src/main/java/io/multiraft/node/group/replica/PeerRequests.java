@@ -76,12 +76,13 @@ final class PeerRequests {
       core.config().server(sourceId).ifPresent(peer -> peers.reconnect(peer.endpoint()));
     }
     core.setCommitsAwaited(state.applier().machine().isWatched());
-    core.step(sourceId, message, executor.stepNanos());
+    long now = executor.stepNanos();
+    core.step(sourceId, message, now);
     if (message instanceof RaftMessage.PriorityRequest) {
       status.priorityChanged();
     }
     if (message instanceof RaftMessage.AppendRequest append && append.term() == core.term()) {
-      status.leaderCommitted(append.term(), append.commitIndex());
+      status.leaderCommitted(append.term(), append.commitIndex(), now);
       state.leaderCommitted(append.commitIndex());
       quiescence.onLeaderMessage(caller.bootNumber());
     }

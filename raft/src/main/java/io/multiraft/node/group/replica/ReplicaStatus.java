@@ -74,7 +74,9 @@ final class ReplicaStatus {
   /** The highest commit index of a leader; written on the loop, and read elsewhere a bit late. */
   private long leaderCommitIndex;
 
-  private long catchUpTarget = Long.MAX_VALUE;
+  /** Null unless this replica is catching up with the leader of {@link #catchUpTerm}. */
+  private CatchUp catchUp;
+
   private long catchUpTerm;
   private boolean caughtUp;
   private boolean stale;
@@ -100,19 +102,16 @@ final class ReplicaStatus {
     this.raftConfig = context.limits().raft();
   }
 
-  /**
-   * This replica has caught up once it has applied the commit index first seen from the leader of
-   * the term.
-   */
-  void leaderCommitted(long term, long committed) {
+  /** Records the commit index of a leader. The first one of a term begins a {@link CatchUp}. */
+  void leaderCommitted(long term, long committed, long now) {
     leaderCommitIndex = Math.max(leaderCommitIndex, committed);
-    catchUpTo(term, committed);
+    catchUpTo(term, committed, now);
   }
 
-  private void catchUpTo(long term, long index) {
+  private void catchUpTo(long term, long index, long now) {
     if (term > catchUpTerm) {
       catchUpTerm = term;
-      catchUpTarget = index;
+      catchUp = new CatchUp(index, raftConfig.electionTimeoutNanos(), now);
       caughtUp = false;
     }
   }
@@ -188,10 +187,15 @@ final class ReplicaStatus {
     lastTerm = log.term(last);
     boolean leaderKnown = core.leaderServerId() != Role.NO_LEADER;
     if (core.role() == Role.LEADER) {
-      catchUpTo(core.term(), last);
+      catchUpTo(core.term(), last, now);
     }
     updateProgress(core, now);
-    caughtUp = caughtUp || (catchUpTerm == core.term() && appliedIndex >= catchUpTarget);
+    if (catchUp != null
+        && catchUpTerm == core.term()
+        && catchUp.advance(appliedIndex, leaderCommitIndex, now)) {
+      catchUp = null;
+      caughtUp = true;
+    }
     boolean caughtUpNow = leaderKnown && caughtUp;
     if (inputs != null
         && inputs.isUnchanged(

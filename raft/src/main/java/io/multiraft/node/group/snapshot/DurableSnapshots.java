@@ -144,12 +144,16 @@ public final class DurableSnapshots implements StateSource {
    * continues.
    */
   public Optional<SnapshotMeta> newestSnapshot() {
-    return newestFile.filter(meta -> meta.index() >= log.firstIndex() - 1);
+    return newestFile.filter(meta -> logContinuesAfter(meta.index()));
   }
 
   /** Whether the snapshot still has a file, and the log continues after it. */
   boolean isSendable(SnapshotMeta meta) {
-    return meta.index() >= log.firstIndex() - 1 && hasFile(meta);
+    return logContinuesAfter(meta.index()) && hasFile(meta);
+  }
+
+  boolean logContinuesAfter(long index) {
+    return index >= log.firstIndex() - 1;
   }
 
   /** File of a snapshot. */
@@ -159,7 +163,7 @@ public final class DurableSnapshots implements StateSource {
 
   /** Whether there are snapshots after which the log does not continue. */
   boolean hasUseless() {
-    return store.all(groupId).stream().anyMatch(stored -> stored.index() < log.firstIndex() - 1);
+    return store.all(groupId).stream().anyMatch(stored -> !logContinuesAfter(stored.index()));
   }
 
   @Override
@@ -187,7 +191,7 @@ public final class DurableSnapshots implements StateSource {
    */
   private Optional<SnapshotMeta> older() {
     for (StoredSnapshot stored : store.all(groupId)) {
-      if (!damagedIndices.contains(stored.index()) && stored.index() >= log.firstIndex() - 1) {
+      if (!damagedIndices.contains(stored.index()) && logContinuesAfter(stored.index())) {
         try {
           return Optional.of(stored.meta());
         } catch (IOException e) {

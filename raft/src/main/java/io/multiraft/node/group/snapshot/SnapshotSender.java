@@ -320,6 +320,8 @@ public final class SnapshotSender {
       offset = wanted;
       if (triesLeft <= 0) {
         failed("the follower makes no progress at offset " + wanted);
+      } else if (!saved.logContinuesAfter(meta.index())) {
+        failed("the entries after it have been compacted");
       } else {
         sendPiece();
       }
