@@ -2,6 +2,7 @@ package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The histories of a store's keys, in {@link KeyRange#ORDER}. One writer, many readers. */
@@ -67,5 +68,26 @@ final class KeyIndex {
   /** The histories of all keys that there are now. */
   Iterable<KeyHistory> all() {
     return in(KeyRange.ALL);
+  }
+
+  /** Fills an empty index with ascending keys. */
+  final class Loader {
+    private final List<byte[]> keys = new ArrayList<>();
+    private final List<KeyHistory> added = new ArrayList<>();
+
+    /** Returns the empty history of the next key. */
+    KeyHistory add(ByteString key) {
+      byte[] bytes = key.toByteArray();
+      KeyHistory history = new KeyHistory(UnsafeByteOperations.unsafeWrap(bytes));
+      keys.add(bytes);
+      added.add(history);
+      return history;
+    }
+
+    /** Only now the index has the keys. */
+    void finish() {
+      histories = KeyTree.ofSorted(keys, added);
+      size = keys.size();
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.multiraft.node.kv;
 
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
@@ -31,6 +32,18 @@ final class KeyTree {
     this.height = height;
     this.keys = keys;
     this.values = values;
+  }
+
+  /**
+   * Builds a tree from ascending keys and their histories, without a search. Keeps the keys'
+   * arrays.
+   */
+  static KeyTree ofSorted(List<byte[]> keys, List<KeyHistory> histories) {
+    KeyTree root = new KeyTree(0, keys.toArray(byte[][]::new), histories.toArray());
+    while (root.size() > MAX_ENTRIES) {
+      root = root.split(1 + root.size() / TYPICAL_ENTRIES);
+    }
+    return root;
   }
 
   int height() {
@@ -120,13 +133,24 @@ final class KeyTree {
 
   /** Returns a branch with this node, or with its halves if it has too many entries. */
   private KeyTree asChildren() {
-    if (size() <= MAX_ENTRIES) {
-      return new KeyTree(height + 1, new byte[][] {keys[0]}, new Object[] {this});
+    return size() <= MAX_ENTRIES
+        ? new KeyTree(height + 1, new byte[][] {keys[0]}, new Object[] {this})
+        : split(2);
+  }
+
+  /** Returns a branch with so many children, which share this node's entries evenly. */
+  private KeyTree split(int count) {
+    KeyTree branch = new KeyTree(height + 1, new byte[count][], new Object[count]);
+    int from = 0;
+    for (int index = 0; index < count; index++) {
+      int to = from + (size() - from) / (count - index);
+      branch.keys[index] = keys[from];
+      branch.values[index] =
+          new KeyTree(
+              height, Arrays.copyOfRange(keys, from, to), Arrays.copyOfRange(values, from, to));
+      from = to;
     }
-    int half = size() / 2;
-    KeyTree left = splice(half, size() - half, EMPTY);
-    KeyTree right = splice(0, half, EMPTY);
-    return left.asChildren().concat(right.asChildren());
+    return branch;
   }
 
   private KeyTree concat(KeyTree right) {

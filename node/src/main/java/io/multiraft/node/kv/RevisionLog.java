@@ -84,7 +84,6 @@ final class RevisionLog {
    * was removed, so the caller must check this afterwards.
    */
   void forEach(long from, long to, Visitor visitor) {
-
     long next = from;
     for (Chunk chunk : chunksFrom(from)) {
       int size = chunk.size;

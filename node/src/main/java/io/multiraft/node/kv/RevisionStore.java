@@ -373,6 +373,8 @@ final class RevisionStore {
 
   /** Fills an empty store. The caller must validate the versions. */
   final class Restorer {
+    private final KeyIndex.Loader loader = keys.new Loader();
+
     Restorer(long revision, long compactedRevision) {
       RevisionStore.this.revision = revision;
       RevisionStore.this.compactedRevision = compactedRevision;
@@ -380,17 +382,23 @@ final class RevisionStore {
       firstChangeRevision = compactedRevision;
     }
 
-    /** Adds a version from before the compacted revision that is still readable there. */
-    void base(KeyValue version) {
-      add(version, null);
+    /**
+     * Adds a version from before the compacted revision that is still readable there. Called in the
+     * order of the keys.
+     */
+    void base(KeyValue.Builder version) {
+      KeyHistory history = loader.add(version.getKey());
+      addVersion(history, null, version.setKey(history.key()).build());
     }
 
-    /** Returns the version as it is stored: all versions of a key share its bytes. */
-    private KeyValue add(KeyValue read, KeyValue previous) {
-      KeyHistory history = keys.findOrAdd(read.getKey());
-      KeyValue version = read.toBuilder().setKey(history.key()).build();
-      addVersion(history, previous, version);
-      return version;
+    /** Called once, after the last call of {@link #base}. */
+    void beginChanges() {
+      loader.finish();
+    }
+
+    /** Returns the history of a key that is about to change. */
+    KeyHistory history(ByteString key) {
+      return keys.findOrAdd(key);
     }
 
     /**
@@ -398,13 +406,14 @@ final class RevisionStore {
      *
      * @param previous the key's previous version, or null
      */
-    void change(KeyValue change, KeyValue previous) {
-      log.append(previous, add(change, previous));
+    void change(KeyHistory history, KeyValue previous, KeyValue change) {
+      addVersion(history, previous, change);
+      log.append(previous, change);
       // Watches still read a deletion at the compacted revision, but the history does not
       // contain it, nor a version that the same transaction had put.
       if (change.getModRevision() <= compactedRevision) {
         addBytes(-KeyHistory.obsoleteBytes(previous, change));
-        keys.compact(keys.find(change.getKey()), compactedRevision);
+        keys.compact(history, compactedRevision);
       }
     }
   }

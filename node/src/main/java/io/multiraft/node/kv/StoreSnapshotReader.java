@@ -1,7 +1,9 @@
 package io.multiraft.node.kv;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.KeyValueOrBuilder;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,8 +26,12 @@ final class StoreSnapshotReader {
   private byte lastType;
   private long lastLeaseId;
   private boolean anyLease;
-  private KeyValue lastBase;
+  private ByteString lastBaseKey = ByteString.EMPTY;
   private long lastChangeRevision;
+  private byte[] buffer = new byte[0];
+
+  /** Keys whose newest version so far has a lease that does not exist. */
+  private long keysWithLostLease;
 
   StoreSnapshotReader(InputStream in, long nowNanos) {
     this.data = new DataInputStream(new CheckedInputStream(in, checksum));
@@ -47,10 +53,7 @@ final class StoreSnapshotReader {
     restorer = store.new Restorer(revision, compactedRevision);
     // revision 1 is the empty store, without a change
     lastChangeRevision = Math.max(1, compactedRevision - 1);
-    byte type = data.readByte();
-    while (type != StoreSnapshotWriter.END) {
-      require(type >= lastType, "records out of order");
-      lastType = type;
+    for (byte type = nextType(); type != StoreSnapshotWriter.END; type = nextType()) {
       switch (type) {
         case StoreSnapshotWriter.QUOTA -> quota();
         case StoreSnapshotWriter.LEASE -> lease();
@@ -59,10 +62,19 @@ final class StoreSnapshotReader {
         default -> throw damaged("unknown record type " + type);
       }
       records++;
-      type = data.readByte();
     }
     end();
     return store;
+  }
+
+  private byte nextType() throws IOException {
+    byte type = data.readByte();
+    require(type >= lastType, "records out of order");
+    if (lastType <= StoreSnapshotWriter.BASE && type > StoreSnapshotWriter.BASE) {
+      restorer.beginChanges();
+    }
+    lastType = type;
+    return type;
   }
 
   private AuthState auth() throws IOException {
@@ -97,14 +109,17 @@ final class StoreSnapshotReader {
     }
   }
 
-  private KeyValue keyValue() throws IOException {
+  private KeyValue.Builder keyValue() throws IOException {
     int size = data.readInt();
-    require(
-        size > 0 && size <= StoreSnapshotWriter.MAX_RECORD_BYTES, "invalid record length " + size);
-    byte[] bytes = data.readNBytes(size);
-    require(bytes.length == size, "truncated");
+    if (size <= 0 || size > StoreSnapshotWriter.MAX_RECORD_BYTES) {
+      throw damaged("invalid record length " + size);
+    }
+    if (size > buffer.length) {
+      buffer = new byte[size];
+    }
+    require(data.readNBytes(buffer, 0, size) == size, "truncated");
     try {
-      KeyValue kv = KeyValue.parseFrom(bytes);
+      KeyValue.Builder kv = KeyValue.newBuilder().mergeFrom(buffer, 0, size);
       require(!kv.getKey().isEmpty(), "no key");
       return kv;
     } catch (InvalidProtocolBufferException e) {
@@ -112,23 +127,26 @@ final class StoreSnapshotReader {
     }
   }
 
-  private void base(KeyValue version) throws IOException {
-    require(
-        lastBase == null || KeyRange.compare(lastBase.getKey(), version.getKey()) < 0,
-        "unsorted keys");
+  private void base(KeyValue.Builder version) throws IOException {
+    require(KeyRange.compare(lastBaseKey, version.getKey()) < 0, "unsorted keys");
     require(version.getModRevision() < compactedRevision, "version after the compacted revision");
     require(isVersion(version), "invalid version");
-    lastBase = version;
+    lastBaseKey = version.getKey();
+    keysWithLostLease += lostLeases(version);
     restorer.base(version);
   }
 
-  private void change(KeyValue change) throws IOException {
+  private void change(KeyValue.Builder read) throws IOException {
+    KeyHistory history = restorer.history(read.getKey());
+    KeyValue change = read.setKey(history.key()).build(); // all versions share the bytes
     long modRevision = change.getModRevision();
     boolean follows = modRevision == lastChangeRevision || modRevision == lastChangeRevision + 1;
     boolean kept = modRevision >= Math.max(2, compactedRevision) && modRevision <= revision;
-    require(follows && kept, "unexpected revision " + modRevision);
+    if (!follows || !kept) {
+      throw damaged("unexpected revision " + modRevision);
+    }
     lastChangeRevision = modRevision;
-    KeyValue previous = store.get(change.getKey(), modRevision);
+    KeyValue previous = history.at(modRevision);
     // a nested transaction may delete a key that the previous one has put
     require(
         previous == null
@@ -144,10 +162,11 @@ final class StoreSnapshotReader {
           modRevision <= compactedRevision || isNext(previous, change),
           "version does not follow the previous one");
     }
-    restorer.change(change, previous);
+    keysWithLostLease += lostLeases(change) - lostLeases(previous);
+    restorer.change(history, previous, change);
   }
 
-  private static boolean isVersion(KeyValue version) {
+  private static boolean isVersion(KeyValueOrBuilder version) {
     return version.getVersion() >= 1
         && version.getCreateRevision() >= 2
         && version.getModRevision() >= version.getCreateRevision();
@@ -166,15 +185,13 @@ final class StoreSnapshotReader {
     int expected = (int) checksum.getValue();
     require(data.readInt() == expected, "checksum mismatch");
     require(data.read() < 0, "data after the end");
-    boolean[] lost = new boolean[1];
-    store.forEachHistory(history -> lost[0] |= lacksLease(history.at(revision)));
-    require(!lost[0], "lease of a key is missing");
+    require(keysWithLostLease == 0, "lease of a key is missing");
   }
 
-  private boolean lacksLease(KeyValue version) {
-    return version != null
-        && version.getLease() != 0
-        && !store.leases().contains(version.getLease());
+  /** Returns 1 if there is a version, and it has a lease that does not exist; else 0. */
+  private int lostLeases(KeyValueOrBuilder version) {
+    long lease = version == null ? 0 : version.getLease();
+    return lease == 0 || store.leases().contains(lease) ? 0 : 1;
   }
 
   private static void require(boolean holds, String what) throws IOException {

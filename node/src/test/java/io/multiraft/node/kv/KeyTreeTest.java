@@ -49,6 +49,22 @@ class KeyTreeTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 32, 33, 40, 639, 640, KEYS})
+  void treeOfSortedKeysEqualsASortedMapWhileItChanges(int count) {
+    IntStream.range(0, count).forEach(this::addOrRemove);
+
+    tree =
+        KeyTree.ofSorted(
+            model.keySet().stream().map(KeyTreeTest::key).toList(), List.copyOf(model.values()));
+
+    assertThat(tree.estimateSize(key(0), null)).isBetween(count / 2L, 2L * count);
+    for (int number : numbers("random")) {
+      assertEqualsModelAt(number);
+      addOrRemove(number);
+    }
+  }
+
   @Test
   void heightFollowsTheNumberOfKeys() {
     numbers("ascending").forEach(this::addOrRemove);

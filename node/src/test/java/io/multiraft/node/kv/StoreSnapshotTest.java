@@ -313,12 +313,17 @@ class StoreSnapshotTest {
             .setModRevision(2)
             .setVersion(1)
             .build();
+    KeyValue deleted =
+        KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("b")).setModRevision(3).build();
     assertThat(restored(forged(2, -1, made)).revision()).isEqualTo(2);
     assertForged("changes are missing", forged(3, -1, made));
     assertForged("revision", forged(2, -1, made.toBuilder().setModRevision(4).build()));
     assertForged("does not follow", forged(2, -1, made.toBuilder().setVersion(2).build()));
     assertForged("no key", forged(2, -1, made.toBuilder().clearKey().build()));
     assertForged("lease of a key is missing", forged(2, -1, made.toBuilder().setLease(7).build()));
+    assertForged(
+        "lease of a key is missing", forged(3, 3, made.toBuilder().setLease(7).build(), deleted));
+    assertForged("unsorted keys", forged(3, 3, made, made, deleted));
     assertForged("changed twice", forged(2, -1, made, made));
     assertForged(
         "deletion of a missing key", forged(2, -1, made.toBuilder().clearVersion().build()));
@@ -326,13 +331,17 @@ class StoreSnapshotTest {
     assertForged("revision below 1", forged(0, -1));
   }
 
-  private static byte[] forged(long revision, long compacted, KeyValue... changes)
+  private static byte[] forged(long revision, long compacted, KeyValue... versions)
       throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     StoreSnapshotWriter writer = new StoreSnapshotWriter(out);
     writer.begin(revision, compacted, AuthState.UNUSED);
-    for (KeyValue change : changes) {
-      writer.change(change);
+    for (KeyValue version : versions) {
+      if (version.getModRevision() < compacted) {
+        writer.base(version);
+      } else {
+        writer.change(version);
+      }
     }
     writer.end();
     return out.toByteArray();

@@ -65,8 +65,7 @@ public final class SnapshotReader extends InputStream {
 
   @Override
   public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    return chunk.hasRemaining() || readChunk() ? chunk.get() & 0xff : -1;
   }
 
   @Override
