@@ -2,7 +2,6 @@ package io.multiraft.node.train;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.multiraft.node.GroupStatus;
 import io.multiraft.node.dev.DevCommand.NodeStarter;
 import io.multiraft.node.dev.DevCommand.RunningNode;
 import io.multiraft.node.group.AddResult;
@@ -46,7 +45,7 @@ public final class TrainCommand implements Callable<Integer> {
   private static final int MIN_JAVA = 25;
 
   private static final int NODES = 3;
-  private static final int LEADER_SECONDS = 60;
+  private static final int CATCH_UP_SECONDS = 60;
   private static final int POLL_MILLIS = 20;
 
   @Option(
@@ -121,7 +120,13 @@ public final class TrainCommand implements Callable<Integer> {
       try (TrainingLoad load = new TrainingLoad(directory, ports)) {
         load.sendOne(); // loads the classes of gRPC's client, with which nodes forward calls
       }
-      return LoadProcess.run(directory, ports, seconds);
+      long answers = LoadProcess.run(directory, ports, seconds);
+      for (int id = 1; id <= NODES; id++) { // as in a rollout, with snapshots and a log
+        nodes.remove(0).stop().run();
+        nodes.add(starter.start(options(directory, id, ports)));
+        awaitCatchUp(nodes);
+      }
+      return answers;
     } finally {
       nodes.forEach(node -> node.stop().run());
     }
@@ -165,7 +170,7 @@ public final class TrainCommand implements Callable<Integer> {
       }
       add(nodes.get(node), specs);
     }
-    awaitLeaders(nodes);
+    awaitCatchUp(nodes);
   }
 
   private static void add(RunningNode node, List<GroupSpec> specs)
@@ -181,15 +186,15 @@ public final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  private static void awaitLeaders(List<RunningNode> nodes)
+  private static void awaitCatchUp(List<RunningNode> nodes)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(CATCH_UP_SECONDS);
     while (nodes.stream()
         .flatMap(node -> node.node().groups().statuses().stream())
-        .map(GroupStatus::leaderServerId)
-        .anyMatch(leader -> leader.isEmpty())) {
+        .anyMatch(status -> !status.caughtUp())) {
       if (System.nanoTime() > end) {
-        throw new IOException("groups have had no leader for " + LEADER_SECONDS + " s");
+        throw new IOException(
+            "members have not caught up with a leader in " + CATCH_UP_SECONDS + " s");
       }
       Thread.sleep(POLL_MILLIS);
     }
