@@ -48,6 +48,16 @@ public record BlockHeader(long logOffset, long durableOffset, int bodyLength, in
     return new BlockHeader(logOffset, in.getLong(at + 16), in.getInt(at + 4), in.getInt(at + 24));
   }
 
+  /** How many of a little-endian buffer's remaining bytes a search for a header can skip. */
+  static int bytesBeforeMagic(ByteBuffer in) {
+    int last = in.limit() - Integer.BYTES;
+    int at = in.position();
+    while (at <= last && in.getInt(at) != MAGIC) {
+      at += ALIGNMENT;
+    }
+    return at - in.position();
+  }
+
   private static int checksum(ByteBuffer bytes, int start, long segmentIdentity) {
     CRC32C crc = new CRC32C();
     for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {

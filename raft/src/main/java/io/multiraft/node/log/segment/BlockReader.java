@@ -8,7 +8,7 @@ import java.util.zip.CRC32C;
 
 /** Finds and verifies the blocks of one segment, with a buffer of fixed size. */
 public final class BlockReader implements Closeable {
-  private static final int MAX_BUFFER_BYTES = 1 << 20;
+  static final int MAX_BUFFER_BYTES = 1 << 20;
 
   private final Segment segment;
   private final FileLayer.OpenFile file;
@@ -106,11 +106,12 @@ public final class BlockReader implements Closeable {
     long highest = 0;
     long at = logOffset;
     while (at + BlockHeader.BYTES <= endOffset) {
-      BlockHeader header = header(at);
+      int skipped = BlockHeader.bytesBeforeMagic(at(at, BlockHeader.BYTES));
+      BlockHeader header = skipped == 0 ? header(at) : null;
       if (header != null) {
         highest = Math.max(highest, header.durableOffset());
       }
-      at += BlockHeader.ALIGNMENT;
+      at += Math.max(skipped, BlockHeader.ALIGNMENT);
     }
     return highest;
   }
