@@ -122,6 +122,7 @@ public final class TrainCommand implements Callable<Integer> {
       }
       long answers = LoadProcess.run(directory, ports, seconds);
       for (int id = 1; id <= NODES; id++) { // as in a rollout, with snapshots and a log
+        takeSnapshot(nodes.get(0));
         nodes.remove(0).stop().run();
         nodes.add(starter.start(options(directory, id, ports)));
         awaitCatchUp(nodes);
@@ -183,6 +184,15 @@ public final class TrainCommand implements Callable<Integer> {
       }
     } catch (ExecutionException e) {
       throw new IOException("groups cannot be created: " + e.getCause(), e);
+    }
+  }
+
+  /** A short training does not reach the snapshot distance. */
+  private static void takeSnapshot(RunningNode node) throws IOException, InterruptedException {
+    try {
+      node.node().groups().byId(1).orElseThrow().snapshot().get();
+    } catch (ExecutionException e) {
+      throw new IOException("a snapshot cannot be taken: " + e.getCause(), e);
     }
   }
 

@@ -136,7 +136,7 @@ final class TrainingLoad implements AutoCloseable {
       LeaseGrantRequest lease = LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build();
       LeaseGrpc.newStub(client).leaseGrant(lease, then(granted -> renew(client, granted.getID())));
     } else if (turn % 997 == 0) {
-      kv.range(get, then(found -> compact(client, found.getHeader().getRevision())));
+      kv.range(get, then(found -> compact(client, found.getHeader().getRevision() / 2)));
     } else if (turn % 47 == 0) {
       kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(key).build(), answer());
     } else if (turn % 10 == 0) {
