@@ -2,6 +2,7 @@ package io.multiraft.node.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,17 +25,24 @@ class NodeSimulationTest {
       assertThat(Simulate.replay(only, TRACE_LINES)).as("seed " + only).isTrue();
       return;
     }
-    Counts counts = new Counts();
-    for (long seed = 1; seed <= SEEDS; seed++) {
-      try {
-        counts.add(NodeSimulation.run(seed, null).counts());
-      } catch (Violation e) {
-        Simulate.replay(seed, TRACE_LINES);
-        throw new AssertionError("-Dmultiraft.seed=" + seed + ": " + e.getMessage(), e);
-      }
-    }
+    Counts counts =
+        LongStream.rangeClosed(1, SEEDS)
+            .parallel()
+            .mapToObj(NodeSimulationTest::run)
+            .collect(Counts::new, Counts::add, Counts::add);
     System.out.println(SEEDS + " seeds: " + counts);
     assertThat(counts.never()).as("what was never exercised in %d seeds", SEEDS).isEmpty();
+  }
+
+  private static Counts run(long seed) {
+    try {
+      return NodeSimulation.run(seed, null).counts();
+    } catch (Violation e) {
+      synchronized (NodeSimulationTest.class) { // one trace at a time
+        Simulate.replay(seed, TRACE_LINES);
+      }
+      throw new AssertionError("-Dmultiraft.seed=" + seed + ": " + e.getMessage(), e);
+    }
   }
 
   @Test
