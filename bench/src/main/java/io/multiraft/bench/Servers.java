@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The server processes of one system, with their data and logs in one directory. */
 final class Servers implements AutoCloseable {
   static final int COUNT = 3;
-  private static final int STOP_SECONDS = 10;
+  private static final int STOP_SECONDS = 30;
 
   private final SystemKind kind;
   private final Path directory;

@@ -115,7 +115,7 @@ final class LeaseExpirer {
       keys +=
           machine.lease(expired.get(count++).leaseId()).map(lease -> lease.keys().size()).orElse(0);
     }
-    term.backlog = List.copyOf(expired.subList(count, expired.size()));
+    term.backlog = count < expired.size() ? expired.subList(count, expired.size()) : List.of();
     CompletableFuture<?> applied =
         propose(term, new KvCommand.LeaseExpire(expired.subList(0, count)));
     if (!term.backlog.isEmpty()) {

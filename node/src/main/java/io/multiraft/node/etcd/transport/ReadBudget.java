@@ -22,28 +22,28 @@ public final class ReadBudget {
   /** So many responses fit whatever their size, so that one does not hold up all others. */
   static final int MIN_RESPONSES = 4;
 
-  /** Any one key fits. Such responses have a queue and room of their own. */
-  static final int MAX_MEDIUM_BYTES = 2 << 20;
+  /** Any one key fits. Such responses have a lane of their own. */
+  static final int MAX_ONE_KEY_BYTES = 2 << 20;
 
   private record Waiter(long bytes, Runnable onGranted) {}
 
   private record Grant(long bytes, long endTick) {}
 
   private final long maxBytes;
-  private final Lane medium = new Lane();
-  private final Lane large = new Lane();
+  private final Lane oneKey = new Lane();
+  private final Lane manyKeys = new Lane();
   private long ticks;
 
   /**
-   * @param maxBytes reads wait while this much is granted to responses of their kind
+   * @param maxBytes reads wait while this much is granted in their lane
    */
   ReadBudget(long maxBytes) {
     this.maxBytes = maxBytes;
   }
 
   /**
-   * For each of the two kinds an eighth of the heap's size, which is also Java's limit for the
-   * buffers outside of it.
+   * For each lane an eighth of the heap's size, which is also Java's limit for the buffers outside
+   * of it.
    */
   public static ReadBudget forHeap() {
     return new ReadBudget(Runtime.getRuntime().maxMemory() / 8);
@@ -55,7 +55,7 @@ public final class ReadBudget {
    * @param onGranted runs once a queued call has its room; must not block
    */
   synchronized boolean acquire(Object call, int responseBytes, Runnable onGranted) {
-    Lane lane = responseBytes <= MAX_MEDIUM_BYTES ? medium : large;
+    Lane lane = responseBytes <= MAX_ONE_KEY_BYTES ? oneKey : manyKeys;
     return lane.acquire(call, Math.min(responseBytes, maxBytes / MIN_RESPONSES), onGranted);
   }
 
@@ -63,8 +63,8 @@ public final class ReadBudget {
   void release(Object call) {
     List<Runnable> next = new ArrayList<>();
     synchronized (this) {
-      medium.release(call, next);
-      large.release(call, next);
+      oneKey.release(call, next);
+      manyKeys.release(call, next);
     }
     next.forEach(Runnable::run);
   }
@@ -74,7 +74,7 @@ public final class ReadBudget {
     List<Object> expired;
     synchronized (this) {
       ticks++;
-      expired = Stream.concat(medium.expired(), large.expired()).toList();
+      expired = Stream.concat(oneKey.expired(), manyKeys.expired()).toList();
     }
     expired.forEach(this::release);
   }

@@ -133,7 +133,7 @@ class UnreadResponsesTest {
     List<UnreadResponses.Call> lists = fillNode();
     read("list", HALF);
     for (int i = 0; i < 20; i++) {
-      read(onOtherConnection(), "key", ReadBudget.MAX_MEDIUM_BYTES);
+      read(onOtherConnection(), "key", ReadBudget.MAX_ONE_KEY_BYTES);
     }
 
     assertThat(sent).containsOnly("key").hasSize(8);

@@ -86,7 +86,7 @@ final class WorkerPool implements Executor, AutoCloseable {
         workers.remove(worker);
         replaced++;
         LOG.warn(
-            "Thread of pool \"{}\" stuck in a task for {} ms; starting another thread",
+            "Thread of pool \"{}\" has run one task for {} ms; starting another thread",
             name,
             (nowNanos - since) / 1_000_000);
         startWorker();

@@ -187,7 +187,7 @@ final class ReplicaStatus {
     lastTerm = log.term(last);
     boolean leaderKnown = core.leaderServerId() != Role.NO_LEADER;
     if (core.role() == Role.LEADER) {
-      catchUpTo(core.term(), last, now);
+      catchUpTo(core.term(), last, now); // one round: later entries are its own
     }
     updateProgress(core, now);
     if (catchUp != null
