@@ -2,6 +2,7 @@ package io.multiraft.node.train;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.multiraft.node.GroupStatus;
 import io.multiraft.node.dev.DevCommand.NodeStarter;
 import io.multiraft.node.dev.DevCommand.RunningNode;
 import io.multiraft.node.group.AddResult;
@@ -45,7 +46,7 @@ public final class TrainCommand implements Callable<Integer> {
   private static final int MIN_JAVA = 25;
 
   private static final int NODES = 3;
-  private static final int CATCH_UP_SECONDS = 60;
+  private static final int LEADER_SECONDS = 60;
   private static final int POLL_MILLIS = 20;
 
   @Option(
@@ -120,14 +121,7 @@ public final class TrainCommand implements Callable<Integer> {
       try (TrainingLoad load = new TrainingLoad(directory, ports)) {
         load.sendOne(); // loads the classes of gRPC's client, with which nodes forward calls
       }
-      long answers = LoadProcess.run(directory, ports, seconds);
-      for (int id = 1; id <= NODES; id++) { // as in a rollout, with snapshots and a log
-        takeSnapshot(nodes.get(0));
-        nodes.remove(0).stop().run();
-        nodes.add(starter.start(options(directory, id, ports)));
-        awaitCatchUp(nodes);
-      }
-      return answers;
+      return LoadProcess.run(directory, ports, seconds);
     } finally {
       nodes.forEach(node -> node.stop().run());
     }
@@ -171,7 +165,7 @@ public final class TrainCommand implements Callable<Integer> {
       }
       add(nodes.get(node), specs);
     }
-    awaitCatchUp(nodes);
+    awaitLeaders(nodes);
   }
 
   private static void add(RunningNode node, List<GroupSpec> specs)
@@ -187,24 +181,15 @@ public final class TrainCommand implements Callable<Integer> {
     }
   }
 
-  /** A short training does not reach the snapshot distance. */
-  private static void takeSnapshot(RunningNode node) throws IOException, InterruptedException {
-    try {
-      node.node().groups().byId(1).orElseThrow().snapshot().get();
-    } catch (ExecutionException e) {
-      throw new IOException("a snapshot cannot be taken: " + e.getCause(), e);
-    }
-  }
-
-  private static void awaitCatchUp(List<RunningNode> nodes)
+  private static void awaitLeaders(List<RunningNode> nodes)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(CATCH_UP_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_SECONDS);
     while (nodes.stream()
         .flatMap(node -> node.node().groups().statuses().stream())
-        .anyMatch(status -> !status.caughtUp())) {
+        .map(GroupStatus::leaderServerId)
+        .anyMatch(leader -> leader.isEmpty())) {
       if (System.nanoTime() > end) {
-        throw new IOException(
-            "members have not caught up with a leader in " + CATCH_UP_SECONDS + " s");
+        throw new IOException("groups have had no leader for " + LEADER_SECONDS + " s");
       }
       Thread.sleep(POLL_MILLIS);
     }

@@ -3,13 +3,10 @@ package io.multiraft.node.train;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.Compare;
-import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
@@ -17,6 +14,7 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchGrpc;
 import io.etcd.jetcd.api.WatchRequest;
+import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -34,7 +32,6 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Programs that read, write and watch, as etcd's clients and a kube-apiserver do. */
@@ -46,7 +43,6 @@ final class TrainingLoad implements AutoCloseable {
   private static final int OUTSTANDING = 96;
   private static final int KEYS = 1_000;
   private static final int TTL_SECONDS = 60;
-  private static final int RENEWALS = 20;
   private static final int ANSWER_SECONDS = 60;
   private static final ByteString VALUE = ByteString.copyFrom(new byte[256]);
 
@@ -122,7 +118,7 @@ final class TrainingLoad implements AutoCloseable {
 
   /**
    * Half of all requests are writes; every tenth is a transaction, some ask for a lease or a
-   * prefix, delete or compact. Most have a deadline.
+   * prefix. Most have a deadline.
    */
   private void send(Channel client, int turn) {
     ByteString key = ByteString.copyFrom("/registry/pods/" + turn % KEYS, UTF_8);
@@ -134,11 +130,7 @@ final class TrainingLoad implements AutoCloseable {
     }
     if (turn % 500 == 0) {
       LeaseGrantRequest lease = LeaseGrantRequest.newBuilder().setTTL(TTL_SECONDS).build();
-      LeaseGrpc.newStub(client).leaseGrant(lease, then(granted -> renew(client, granted.getID())));
-    } else if (turn % 997 == 0) {
-      kv.range(get, then(found -> compact(client, found.getHeader().getRevision() / 2)));
-    } else if (turn % 47 == 0) {
-      kv.deleteRange(DeleteRangeRequest.newBuilder().setKey(key).build(), answer());
+      LeaseGrpc.newStub(client).leaseGrant(lease, answer());
     } else if (turn % 10 == 0) {
       kv.txn(
           TxnRequest.newBuilder()
@@ -162,30 +154,11 @@ final class TrainingLoad implements AutoCloseable {
     }
   }
 
-  private static void renew(Channel client, long leaseId) {
-    StreamObserver<LeaseKeepAliveRequest> stream =
-        LeaseGrpc.newStub(client).leaseKeepAlive(ignoreResponses());
-    for (int i = 0; i < RENEWALS; i++) {
-      stream.onNext(LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
-    }
-    stream.onCompleted();
-  }
-
-  private static void compact(Channel client, long revision) {
-    KVGrpc.newStub(client)
-        .compact(CompactionRequest.newBuilder().setRevision(revision).build(), ignoreResponses());
-  }
-
   private <T> StreamObserver<T> answer() {
-    return then(answer -> {});
-  }
-
-  private <T> StreamObserver<T> then(Consumer<T> next) {
     return new StreamObserver<>() {
       @Override
       public void onNext(T answer) {
         answers.incrementAndGet();
-        next.accept(answer);
       }
 
       @Override
@@ -203,7 +176,7 @@ final class TrainingLoad implements AutoCloseable {
 
   private void watch(Channel client) {
     WatchGrpc.newStub(client)
-        .watch(ignoreResponses())
+        .watch(ignoreEvents())
         .onNext(
             WatchRequest.newBuilder()
                 .setCreateRequest(
@@ -213,10 +186,10 @@ final class TrainingLoad implements AutoCloseable {
                 .build());
   }
 
-  private static <T> StreamObserver<T> ignoreResponses() {
+  private static StreamObserver<WatchResponse> ignoreEvents() {
     return new StreamObserver<>() {
       @Override
-      public void onNext(T response) {
+      public void onNext(WatchResponse events) {
         // only the way here matters
       }
 
