@@ -23,7 +23,8 @@ import java.util.OptionalInt;
  * @param leaderServerId the leader's server id; empty if unknown
  * @param leaderNodeId the leader's node id; empty if unknown
  * @param caughtUp whether a leader is known and this member has applied everything that was
- *     committed when it first heard from it. If that took long, also what was committed meanwhile
+ *     committed at the leader's first message. A follower that took long for that also applies what
+ *     was committed meanwhile
  * @param configurationIndex log index of the current configuration, 0 for the initial one
  * @param highestServerId the highest server id ever used in the group, as far as this member knows;
  *     new members need a higher one

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyTreeTest {
@@ -50,14 +51,15 @@ class KeyTreeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 32, 33, 40, 639, 640, KEYS})
-  void treeOfSortedKeysEqualsASortedMapWhileItChanges(int count) {
+  @CsvSource({"0, 0", "1, 0", "32, 0", "33, 1", "40, 1", "639, 1", "640, 2", KEYS + ", 2"})
+  void treeOfSortedKeysEqualsASortedMapWhileItChanges(int count, int height) {
     IntStream.range(0, count).forEach(this::addOrRemove);
 
     tree =
         KeyTree.ofSorted(
             model.keySet().stream().map(KeyTreeTest::key).toList(), List.copyOf(model.values()));
 
+    assertThat(tree.height()).isEqualTo(height);
     assertThat(tree.estimateSize(key(0), null)).isBetween(count / 2L, 2L * count);
     for (int number : numbers("random")) {
       assertEqualsModelAt(number);
