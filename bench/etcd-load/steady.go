@@ -1,14 +1,16 @@
 package main
 
 import (
+	"context"
 	"sync"
 	"time"
 )
 
 // steadyLoad writes at a fixed rate in the background. It skips turns while all its writers wait.
 type steadyLoad struct {
-	stopping chan struct{}
-	writers  sync.WaitGroup
+	running context.Context
+	cancel  context.CancelFunc
+	writers sync.WaitGroup
 
 	mutex   sync.Mutex
 	longest time.Duration
@@ -16,21 +18,26 @@ type steadyLoad struct {
 }
 
 func startSteadyLoad(interval time.Duration, writers int, write func() error) *steadyLoad {
-	load := &steadyLoad{stopping: make(chan struct{})}
+	load := &steadyLoad{}
+	load.running, load.cancel = context.WithCancel(context.Background())
 	turns := time.Tick(interval)
 	for range writers {
 		load.writers.Go(func() {
-			for {
-				select {
-				case <-load.stopping:
-					return
-				case <-turns:
-					load.measure(write)
-				}
+			for load.awaitTurn(turns) {
+				load.measure(write)
 			}
 		})
 	}
 	return load
+}
+
+// awaitTurn returns false once the load is stopped, even if a turn is due.
+func (l *steadyLoad) awaitTurn(turns <-chan time.Time) bool {
+	select {
+	case <-l.running.Done():
+	case <-turns:
+	}
+	return l.running.Err() == nil
 }
 
 func (l *steadyLoad) measure(write func() error) {
@@ -46,7 +53,7 @@ func (l *steadyLoad) measure(write func() error) {
 
 // stop waits for the writes that have begun, and returns the longest and how many failed.
 func (l *steadyLoad) stop() (time.Duration, int) {
-	close(l.stopping)
+	l.cancel()
 	l.writers.Wait()
 	return l.longest, l.failed
 }
