@@ -16,8 +16,17 @@ public sealed interface CustomNotification {
    */
   record OutOfLogRange(long leaderStartIndex) implements CustomNotification {}
 
-  /** Tells the next leader to start a forced election now. */
-  record LeadershipTakeover() implements CustomNotification {}
+  /**
+   * Tells the next leader to start a forced election now.
+   *
+   * @param mayDecline whether another member could lead instead; NuRaft does not know this flag
+   */
+  record LeadershipTakeover(boolean mayDecline) implements CustomNotification {
+    /** As NuRaft sends it. */
+    public LeadershipTakeover() {
+      this(false);
+    }
+  }
 
   /** Asks the leader to transfer leadership to the sender. */
   record RequestResignation() implements CustomNotification {}
@@ -56,7 +65,10 @@ public sealed interface CustomNotification {
     if (this instanceof Unknown unknown) {
       return bytes(unknown.kind(), unknown.context());
     }
-    return bytes(this instanceof LeadershipTakeover ? 2 : 3, new byte[0]);
+    if (this instanceof LeadershipTakeover takeover) {
+      return bytes(2, takeover.mayDecline() ? new byte[] {1} : new byte[0]);
+    }
+    return bytes(3, new byte[0]);
   }
 
   /**
@@ -79,7 +91,7 @@ public sealed interface CustomNotification {
         range.unsignedByte("version");
         yield new OutOfLogRange(range.int64("leader_start_idx"));
       }
-      case 2 -> new LeadershipTakeover();
+      case 2 -> new LeadershipTakeover(context.length > 0 && (context[0] & 1) != 0);
       case 3 -> new RequestResignation();
       default -> new Unknown(kind, context);
     };

@@ -48,6 +48,16 @@ class WireObjectsTest {
   }
 
   @Test
+  void takeoverThatMayBeDeclinedHasAFlagInItsContext() {
+    CustomNotification takeover = new CustomNotification.LeadershipTakeover(true);
+    assertThat(takeover.toBytes()).containsExactly(0, 2, 1, 0, 0, 0, 1);
+    assertThat(CustomNotification.fromBytes(takeover.toBytes())).isEqualTo(takeover);
+    assertThat(CustomNotification.fromBytes(new byte[] {0, 2, 2, 0, 0, 0, 2, 1}))
+        .as("unknown flags and bytes")
+        .isEqualTo(new CustomNotification.LeadershipTakeover(false));
+  }
+
+  @Test
   void keepsUnknownNotifications() {
     CustomNotification unknown = new CustomNotification.Unknown(9, new byte[] {5});
     assertThat(CustomNotification.fromBytes(unknown.toBytes())).isEqualTo(unknown);

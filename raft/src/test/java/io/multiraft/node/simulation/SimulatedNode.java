@@ -184,6 +184,10 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     return process.host.manager();
   }
 
+  SimulatedWorkers workers() {
+    return process.workers;
+  }
+
   NodeRef ref() {
     return new NodeRef(id, incarnation);
   }

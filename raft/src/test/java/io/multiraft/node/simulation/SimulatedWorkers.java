@@ -11,6 +11,7 @@ final class SimulatedWorkers implements Workers {
   private final World world;
   private final Runnable afterTask;
   private boolean ended;
+  private long longTasksFromNanos;
 
   /**
    * @param afterTask runs after each
@@ -25,9 +26,14 @@ final class SimulatedWorkers implements Workers {
     ended = true;
   }
 
-  private void later(long atMostNanos, Runnable task) {
+  /** Long tasks, such as restores, do not end before this time. */
+  void delayLongTasksUntil(long nanos) {
+    longTasksFromNanos = nanos;
+  }
+
+  private void later(long delayNanos, long atMostNanos, Runnable task) {
     world.after(
-        1 + world.skewed(atMostNanos),
+        1 + delayNanos + world.skewed(atMostNanos),
         () -> {
           if (!ended) {
             task.run();
@@ -38,7 +44,7 @@ final class SimulatedWorkers implements Workers {
 
   @Override
   public Executor apply() {
-    return task -> later(APPLY_NANOS, task);
+    return task -> later(0, APPLY_NANOS, task);
   }
 
   @Override
@@ -48,7 +54,7 @@ final class SimulatedWorkers implements Workers {
 
   @Override
   public Executor longTasks() {
-    return task -> later(LONG_TASK_NANOS, task);
+    return task -> later(Math.max(0, longTasksFromNanos - world.nowNanos()), LONG_TASK_NANOS, task);
   }
 
   @Override

@@ -30,6 +30,9 @@ public final class Applier {
   /** Number of exceptions without progress after which the replica stops. */
   static final int MAX_CONSECUTIVE_FAILURES = 3;
 
+  /** With more committed entries to apply, the state machine {@link #isBehind}. */
+  static final int MAX_BACKLOG_ENTRIES = 1_000;
+
   /** Receives results on the event loop. */
   public interface Outcome {
     /** Entries up to the index are applied; these are the commands among them and their results. */
@@ -153,6 +156,13 @@ public final class Applier {
   /** The index of the last applied entry. */
   public long appliedIndex() {
     return applied.index();
+  }
+
+  /** Whether a new command would wait for a restore, or for many entries before it. */
+  public boolean isBehind() {
+    return recovery.snapshot().isPresent()
+        || recovery.mustOpen()
+        || commitIndex - applied.index() > MAX_BACKLOG_ENTRIES;
   }
 
   /** How long the current batch has been running, 0 if none. Any thread. */

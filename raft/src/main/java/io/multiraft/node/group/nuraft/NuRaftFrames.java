@@ -56,13 +56,14 @@ public final class NuRaftFrames {
 
   private static RaftMessage.Request notification(
       RequestFrame frame, CustomNotification kind, long correlation) {
-    if (kind instanceof CustomNotification.LeadershipTakeover) {
+    if (kind instanceof CustomNotification.LeadershipTakeover takeover) {
       return new TimeoutNowRequest(
           correlation,
           frame.term(),
           frame.lastLogTerm(),
           frame.lastLogIndex(),
-          frame.commitIndex());
+          frame.commitIndex(),
+          takeover.mayDecline());
     }
     if (kind instanceof CustomNotification.RequestResignation) {
       return new ResignRequest(

@@ -76,7 +76,7 @@ final class MessageFrames {
           takeover.lastLogTerm(),
           takeover.lastLogIndex(),
           takeover.commitIndex(),
-          List.of(new CustomNotification.LeadershipTakeover().toEntry()));
+          List.of(new CustomNotification.LeadershipTakeover(takeover.mayDecline()).toEntry()));
     }
     if (message instanceof ResignRequest resign) {
       return RequestFrame.legacy(

@@ -146,6 +146,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
             AppliedPosition.beginning(spec.initialConfig()),
             snapshot);
     state = new AppliedState(this, core, saved, loop, executor, context, this);
+    core.setStateMachineBehind(state.applier()::isBehind);
     clientAccess = new ClientAccess(spec, state.applier().machine());
     snapshots =
         new ReplicaSnapshots(

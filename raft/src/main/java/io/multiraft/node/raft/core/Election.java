@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
 final class Election {
   private static final int MAX_DOUBLINGS = 3;
 
+  /** Together they last as long as the longest election timeout of another member. */
+  private static final int MAX_POSTPONEMENTS = 8;
+
   /**
    * How many election timeouts a leader and its followers wait for each other while their nodes
    * answer. On an overloaded machine, responses may be queued for longer than one timeout, and
@@ -39,6 +42,7 @@ final class Election {
   private long deadlineNanos;
   private boolean quiescent;
   private int failedRounds;
+  private int postponementsLeft;
 
   /** The next timeout only asks whether there is a leader; that it ends says nothing about one. */
   private boolean early;
@@ -170,6 +174,7 @@ final class Election {
     leaderHeardNanos = state.nowNanos();
     removalReports.clear();
     failedRounds = 0;
+    postponementsLeft = MAX_POSTPONEMENTS;
     target.reset(state.membership().highestPriority());
     restartTimer();
   }
@@ -210,6 +215,23 @@ final class Election {
             && !state.isDue(leaderHeardNanos + PATIENCE_TIMEOUTS * timeout);
     if (waits) {
       deadlineNanos = state.nowNanos() + timeout / 2;
+    }
+    return waits;
+  }
+
+  /**
+   * Lets the others campaign first after the loss of a leader, while this member's state machine is
+   * far behind: as leader it could not answer any write.
+   *
+   * @return whether the timeout was extended
+   */
+  boolean postponeCampaign() {
+    boolean waits =
+        postponementsLeft > 0 && mayLead() && !isAlone() && state.isStateMachineBehind();
+    if (waits) {
+      postponementsLeft--;
+      long longest = state.config().electionTimeoutNanos() + state.config().electionSpreadNanos();
+      deadlineNanos = state.nowNanos() + longest / MAX_POSTPONEMENTS;
     }
     return waits;
   }

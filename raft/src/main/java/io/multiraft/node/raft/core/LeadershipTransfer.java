@@ -5,6 +5,8 @@ import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.RaftMessage.TimeoutNowRequest;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Transfers leadership to another member (Raft thesis, section 3.10), on request or because the
@@ -22,6 +24,10 @@ final class LeadershipTransfer {
   private boolean toAnyFollower;
 
   private Set<Integer> asked = Set.of();
+
+  /** Those of {@link #asked} that were free to decline. They are asked again after all others. */
+  private Set<Integer> declined = Set.of();
+
   private boolean anyUnreached;
   private boolean refusedByAll;
   private boolean steppingDown;
@@ -51,6 +57,7 @@ final class LeadershipTransfer {
     }
     toAnyFollower = targetServerId == 0;
     asked = Set.of();
+    declined = Set.of();
     anyUnreached = false;
     return true;
   }
@@ -98,7 +105,9 @@ final class LeadershipTransfer {
 
   /** The target refused to take over. Tries the next follower, if any may take over. */
   void targetRefused(long correlation) {
-    if (transfer != null && transfer.isTimeoutNow(correlation) && !tryNextFollower()) {
+    if (transfer != null
+        && transfer.isTimeoutNow(correlation)
+        && !tryNextFollower(transfer.mayDecline())) {
       transfer = null;
       refusedByAll = !anyUnreached;
     }
@@ -107,7 +116,7 @@ final class LeadershipTransfer {
   /** The target was not reached. Tries the next follower, or else waits for this one. */
   void undelivered(long correlation) {
     if (transfer != null && transfer.isTimeoutNow(correlation)) {
-      if (tryNextFollower()) {
+      if (tryNextFollower(false)) {
         anyUnreached = true;
       } else {
         transfer.timeoutNowUndelivered();
@@ -115,11 +124,29 @@ final class LeadershipTransfer {
     }
   }
 
-  private boolean tryNextFollower() {
-    Set<Integer> all = new HashSet<>(asked);
-    all.add(transfer.targetServerId());
-    asked = all;
-    return toAnyFollower && transferTo(bestFollowerExcept(asked));
+  private boolean tryNextFollower(boolean hasDeclined) {
+    int target = transfer.targetServerId();
+    asked = new HashSet<>(asked);
+    asked.add(target);
+    declined = new HashSet<>(declined);
+    if (hasDeclined) {
+      declined.add(target);
+    } else {
+      declined.remove(target);
+    }
+    return toAnyFollower
+        && (transferTo(bestFollower(id -> !asked.contains(id)))
+            || transferTo(bestFollower(declined::contains)));
+  }
+
+  /** Whether a follower that has not been asked yet could soon take over instead of the target. */
+  private boolean hasAlternative(int target) {
+    long minMatch = state.commitIndex() - state.config().limits().maxPromotionLagEntries();
+    return toAnyFollower
+        && !asked.contains(target)
+        && IntStream.of(state.membership().voters())
+            .filter(id -> id != target && !asked.contains(id))
+            .anyMatch(id -> isEligible(id) && replication.matchIndex(id) >= minMatch);
   }
 
   /** Whether the last transfer has ended because all that were asked have refused. */
@@ -170,16 +197,19 @@ final class LeadershipTransfer {
     if (transfer != null
         && transfer.isTimeoutNowDue(replication.ackedCorrelation(transfer.targetServerId()))
         && replication.matchIndex(transfer.targetServerId()) == state.log().lastIndex()) {
+      int target = transfer.targetServerId();
+      boolean mayDecline = !state.membership().isNuRaftServer(target) && hasAlternative(target);
       long correlation = state.outbox().takeCorrelation();
       state.send(
-          transfer.targetServerId(),
+          target,
           new TimeoutNowRequest(
               correlation,
               state.term(),
               state.lastLogTerm(),
               state.log().lastIndex(),
-              state.commitIndex()));
-      transfer.timeoutNowSent(correlation);
+              state.commitIndex(),
+              mayDecline));
+      transfer.timeoutNowSent(correlation, mayDecline);
       hasSentTimeoutNow = true;
     }
   }
@@ -188,21 +218,22 @@ final class LeadershipTransfer {
     return state.membership().isVoter(serverId) && state.membership().priority(serverId) > 0;
   }
 
+  private boolean isEligible(int serverId) {
+    return serverId != state.selfServerId() && mayLead(serverId) && replication.isLive(serverId);
+  }
+
   /** Returns the live follower with the longest log, 0 if there is none. */
   private int bestFollower() {
-    return bestFollowerExcept(Set.of());
+    return bestFollower(id -> true);
   }
 
   /** Picks one of equal followers at random, so that idle groups do not all move to one node. */
-  private int bestFollowerExcept(Set<Integer> excluded) {
+  private int bestFollower(IntPredicate among) {
     int best = 0;
     int equals = 0;
     for (ServerConfig server : state.membership().inForce().servers()) {
       int serverId = server.serverId();
-      if (serverId == state.selfServerId()
-          || excluded.contains(serverId)
-          || !mayLead(serverId)
-          || !replication.isLive(serverId)) {
+      if (!among.test(serverId) || !isEligible(serverId)) {
         continue;
       }
       if (best == 0 || isBetter(serverId, best)) {

@@ -10,6 +10,7 @@ final class PendingTransfer {
   private boolean timeoutNowSent;
   private long timeoutNowCorrelation;
   private boolean undelivered;
+  private boolean mayDecline;
 
   PendingTransfer(int targetServerId, long deadlineNanos) {
     this.targetServerId = targetServerId;
@@ -30,7 +31,13 @@ final class PendingTransfer {
     return timeoutNowSent;
   }
 
-  void timeoutNowSent(long correlation) {
+  /** Whether the target was told that another follower could take over instead. */
+  boolean mayDecline() {
+    return mayDecline;
+  }
+
+  void timeoutNowSent(long correlation, boolean mayDecline) {
+    this.mayDecline = mayDecline;
     timeoutNowSent = true;
     timeoutNowCorrelation = correlation;
   }

@@ -9,6 +9,7 @@ import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -71,6 +72,11 @@ public final class RaftCore {
   /** Sets what limits this leader together with those of other groups; by default nothing does. */
   public void limitCatchUp(CatchUpLimit limit) {
     state.setCatchUpLimit(limit);
+  }
+
+  /** While its state machine is far behind, this member lets others lead if they can. */
+  public void setStateMachineBehind(BooleanSupplier isBehind) {
+    state.setStateMachineBehind(isBehind);
   }
 
   /** Required unless the log has all entries in memory. */

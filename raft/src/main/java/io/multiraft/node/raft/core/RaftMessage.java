@@ -141,9 +141,16 @@ public sealed interface RaftMessage {
    * @param lastLogTerm term of the leader's last entry
    * @param lastLogIndex index of the leader's last entry
    * @param commitIndex the leader's commit index
+   * @param mayDecline whether the leader would ask another follower if this one's state machine is
+   *     behind
    */
   record TimeoutNowRequest(
-      long correlation, long term, long lastLogTerm, long lastLogIndex, long commitIndex)
+      long correlation,
+      long term,
+      long lastLogTerm,
+      long lastLogIndex,
+      long commitIndex,
+      boolean mayDecline)
       implements Request {}
 
   /**

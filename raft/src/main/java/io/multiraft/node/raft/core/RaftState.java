@@ -7,6 +7,7 @@ import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.RaftMessage.AppendResponse.Advice;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -45,6 +46,7 @@ final class RaftState {
   private final boolean isJoining;
   private boolean appended;
   private boolean commitsAwaited;
+  private BooleanSupplier isStateMachineBehind = () -> false;
   private SnapshotMeta installed;
   private CatchUpLimit catchUpLimit = serverId -> Long.MAX_VALUE;
   private EntryLoader entryLoader;
@@ -107,6 +109,14 @@ final class RaftState {
 
   void setEntryLoader(EntryLoader loader) {
     entryLoader = loader;
+  }
+
+  boolean isStateMachineBehind() {
+    return isStateMachineBehind.getAsBoolean();
+  }
+
+  void setStateMachineBehind(BooleanSupplier isBehind) {
+    isStateMachineBehind = isBehind;
   }
 
   CatchUpLimit catchUpLimit() {

@@ -76,6 +76,9 @@ final class RoleTransitions {
   /** An election timeout has passed: starts a pre-vote if this member may campaign. */
   void electionTimeout() {
     becomeFollower(Role.NO_LEADER);
+    if (election.postponeCampaign()) {
+      return;
+    }
     if (!election.timedOut()) {
       followerQuiescence.wakeVotersIfLearner();
       return;

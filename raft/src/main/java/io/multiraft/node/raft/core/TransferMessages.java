@@ -49,8 +49,9 @@ final class TransferMessages {
 
   /** The leader wants this member to take over. Returns whether it should campaign now. */
   boolean acceptTimeoutNow(int fromServerId, TimeoutNowRequest request) {
+    boolean declines = request.mayDecline() && state.isStateMachineBehind();
     // A leader that is no longer a voter steps down without waiting for the answer.
-    boolean refuses = refusesTransfers && state.membership().isVoter(fromServerId);
+    boolean refuses = (refusesTransfers || declines) && state.membership().isVoter(fromServerId);
     boolean accepted =
         request.term() == state.term()
             && state.leaderServerId() == fromServerId

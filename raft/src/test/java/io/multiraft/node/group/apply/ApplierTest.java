@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -399,6 +400,26 @@ class ApplierTest {
     applier.committed(3);
     settle();
     assertThat(results).containsExactly("1=a", "restored 2", "3=ABc");
+  }
+
+  @Test
+  void isBehindWhileItRestores() {
+    saved = new AppliedPosition(2, 1, BEGINNING.config());
+    applier.restore();
+    assertThat(applier.isBehind()).isTrue();
+    settle();
+    assertThat(applier.isBehind()).isFalse();
+  }
+
+  @Test
+  void isBehindWithALongBacklog() {
+    log.addAll(Collections.nCopies(Applier.MAX_BACKLOG_ENTRIES + 1, "x"));
+    applier.committed(log.size() - 1);
+    assertThat(applier.isBehind()).isFalse();
+    applier.committed(log.size());
+    assertThat(applier.isBehind()).isTrue();
+    settle();
+    assertThat(applier.isBehind()).isFalse();
   }
 
   /** The log is reset before a slow state machine has applied the entries. */
