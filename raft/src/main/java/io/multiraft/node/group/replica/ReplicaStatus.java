@@ -75,7 +75,7 @@ final class ReplicaStatus {
   private long leaderCommitIndex;
 
   /** Null unless this replica is catching up with the leader of {@link #catchUpTerm}. */
-  private CatchUp catchUp;
+  private CatchUpRounds catchUp;
 
   private long catchUpTerm;
   private boolean caughtUp;
@@ -102,7 +102,9 @@ final class ReplicaStatus {
     this.raftConfig = context.limits().raft();
   }
 
-  /** Records the commit index of a leader. The first one of a term begins a {@link CatchUp}. */
+  /**
+   * Records the commit index of a leader. The first one of a term begins a {@link CatchUpRounds}.
+   */
   void leaderCommitted(long term, long committed, long now) {
     leaderCommitIndex = Math.max(leaderCommitIndex, committed);
     catchUpTo(term, committed, now);
@@ -111,7 +113,7 @@ final class ReplicaStatus {
   private void catchUpTo(long term, long index, long now) {
     if (term > catchUpTerm) {
       catchUpTerm = term;
-      catchUp = new CatchUp(index, raftConfig.electionTimeoutNanos(), now);
+      catchUp = new CatchUpRounds(index, raftConfig.electionTimeoutNanos(), now);
       caughtUp = false;
     }
   }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /** The first round begins at time 0 and ends at index 100; a short one takes 10. */
-class CatchUpTest {
-  private final CatchUp catchUp = new CatchUp(100, 10, 0);
+class CatchUpRoundsTest {
+  private final CatchUpRounds catchUp = new CatchUpRounds(100, 10, 0);
 
   @Test
   void endsAfterShortRound() {
@@ -35,10 +35,10 @@ class CatchUpTest {
   @Test
   void limitsRounds() {
     long now = 0;
-    for (long round = 1; round <= CatchUp.MAX_ROUNDS; round++) {
+    for (long round = 1; round <= CatchUpRounds.MAX_ROUNDS; round++) {
       now += 1_000 - round;
       assertThat(catchUp.advance(100 * round, 100 * round + 100, now))
-          .isEqualTo(round == CatchUp.MAX_ROUNDS);
+          .isEqualTo(round == CatchUpRounds.MAX_ROUNDS);
     }
   }
 }

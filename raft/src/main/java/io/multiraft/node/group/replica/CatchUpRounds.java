@@ -5,7 +5,7 @@ package io.multiraft.node.group.replica;
  * Each applies what was committed when it began. After a long one, such as the restore of a large
  * snapshot, the member still lacks all writes of that time, and its clients would wait for them.
  */
-final class CatchUp {
+final class CatchUpRounds {
   static final int MAX_ROUNDS = 10;
 
   private final long shortRoundNanos;
@@ -17,7 +17,7 @@ final class CatchUp {
   /**
    * @param shortRoundNanos a round that takes no longer is the last
    */
-  CatchUp(long commitIndex, long shortRoundNanos, long nowNanos) {
+  CatchUpRounds(long commitIndex, long shortRoundNanos, long nowNanos) {
     this.shortRoundNanos = shortRoundNanos;
     targetIndex = commitIndex;
     roundStartNanos = nowNanos;
