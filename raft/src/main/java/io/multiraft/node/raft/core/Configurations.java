@@ -35,17 +35,24 @@ final class Configurations {
   private boolean hasNuRaftServer;
 
   /**
-   * Finds the configurations in the log.
+   * Reads the last committed configuration in the log, and those after it. Each term begins with
+   * one, so a group that rarely takes a snapshot has many.
    *
    * @param applied in force at {@code appliedIndex}
    */
   Configurations(ClusterConfig applied, long appliedIndex, RaftLog log, long commitIndex) {
-    adopt(applied);
     long from = Math.max(appliedIndex + 1, log.firstIndex());
-    for (long index : log.configIndices(from, log.lastIndex())) {
-      uncommitted.addAll(configsIn(index, log.entries(index, index, Long.MAX_VALUE, 1)));
+    long[] indices = log.configIndices(from, log.lastIndex());
+    for (int i = 0; i < indices.length; i++) {
+      boolean isSuperseded = i + 1 < indices.length && indices[i + 1] <= commitIndex;
+      if (!isSuperseded) {
+        long index = indices[i];
+        uncommitted.addAll(configsIn(index, log.entries(index, index, Long.MAX_VALUE, 1)));
+      }
     }
-    committed(commitIndex);
+    if (!committed(commitIndex)) {
+      adopt(applied);
+    }
   }
 
   /**
