@@ -66,9 +66,9 @@ class JavaOptionsTest {
 
   /** Java only warns of a command for the compiler that it does not understand. */
   @Test
-  void compilerWaitsLongerWithWhatOnlyTheStartNeeds() throws Exception {
+  void compilerUnderstandsItsCommands() throws Exception {
     assertThat(start(NODE, ""))
-        .contains("CompileThresholdScaling,java.util.zip.Zip*::*,8")
+        .contains("dontinline,io.multiraft.node.kv.RevisionStore::put")
         .doesNotContain("CompileCommand: An error occurred");
   }
 
