@@ -487,8 +487,11 @@ final class Election {
         request.correlation(), state.term(), granted, granted ? state.log().lastIndex() + 1 : 0);
   }
 
+  /** While this member postpones its campaign, its target priority does not decay. */
   private boolean isAcceptableLeader(int serverId) {
-    return state.membership().priority(serverId) == 0 || reachesTargetPriority(serverId);
+    return state.isStateMachineBehind()
+        || state.membership().priority(serverId) == 0
+        || reachesTargetPriority(serverId);
   }
 
   /** Raft, section 5.4.1. */

@@ -169,10 +169,16 @@ final class LeadershipTransfer {
     return hasSentTimeoutNow;
   }
 
-  /** Aborts a transfer that timed out. A leader of priority 0 looks for another leader. */
+  /**
+   * Aborts a transfer that timed out, unless a follower has declined in favor of its target. A
+   * leader of priority 0 looks for another leader.
+   */
   void tick() {
     if (transfer != null && state.isDue(transfer.deadlineNanos())) {
-      transfer = null;
+      anyUnreached = true;
+      if (declined.isEmpty() || !tryNextFollower(false)) {
+        transfer = null;
+      }
     }
     if (transfer == null
         && state.membership().priority(state.selfServerId()) == 0

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.Role;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Member 2, whose state machine is behind, leads only if it is named or nobody else can. */
 class StateMachineBehindTest {
-  private final Scenario s = Scenario.of(3);
+  private Scenario s = Scenario.of(3);
   private boolean isBehind = true;
 
   @BeforeEach
@@ -66,6 +67,34 @@ class StateMachineBehindTest {
     s.deliverAll();
     s.transfer(1, 0);
     assertLeaderBecomes(2);
+  }
+
+  @Test
+  void takesOverIfTheOtherDoesNotGetTheLogInTime() {
+    s.isolate(3);
+    s.propose(1, 1);
+    s.deliverAll();
+    s.transfer(1, 0);
+    s.deliverAll();
+    assertThat(s.core(1).transferTarget()).isEqualTo(3);
+    for (int i = 0; i < Scenario.ELECTION.dividedBy(Scenario.HEARTBEAT); i++) {
+      s.heartbeat(1);
+    }
+    assertLeaderBecomes(2);
+  }
+
+  @Test
+  void votesForALowerPriorityThanThatOfTheLostLeader() {
+    s =
+        new Scenario(
+            RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT),
+            List.of(Scenario.server(1, 5, false), Scenario.voter(2), Scenario.voter(3)));
+    elect();
+    s.isolate(1);
+    s.timeout(2);
+    s.timeout(3); // lowers its target priority
+    s.timeout(3);
+    assertLeaderBecomes(3);
   }
 
   /** Such a leader does not wait for the answer. */
