@@ -91,6 +91,14 @@ class ApplierOnDiskTest {
             "applied 4");
   }
 
+  @Test
+  void isBehindUntilItHasOpenedItsState() {
+    applier.committed(0);
+    assertThat(applier.isBehind()).isTrue();
+    settle();
+    assertThat(applier.isBehind()).isFalse();
+  }
+
   /** The next one could be told that all is well although data was lost. */
   @Test
   void stopsForGoodAfterFailedSync() {

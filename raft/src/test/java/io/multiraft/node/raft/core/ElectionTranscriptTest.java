@@ -593,7 +593,7 @@ class ElectionTranscriptTest {
 
   @Test
   void doesNotWaitLongerForNuRaftServer() {
-    ServerConfig old = new ServerConfig(3, 0, "host:3", "", false, false, 1);
+    ServerConfig old = Scenario.nuRaftServer(3);
     Scenario s =
         new Scenario(
             RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT),

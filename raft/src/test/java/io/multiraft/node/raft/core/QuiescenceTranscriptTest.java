@@ -566,7 +566,7 @@ class QuiescenceTranscriptTest {
 
   @Test
   void groupWithNuRaftServerDoesNotQuiesce() {
-    ServerConfig old = new ServerConfig(3, 0, "host:3", "", false, false, 1);
+    ServerConfig old = Scenario.nuRaftServer(3);
     Scenario s = of(Scenario.voter(1), Scenario.voter(2), old);
     s.elect(1);
     s.pass(IDLE);

@@ -83,6 +83,10 @@ final class Scenario {
     return server(id, 1, false);
   }
 
+  static ServerConfig nuRaftServer(int id) {
+    return new ServerConfig(id, 0, "host:" + id, "", false, false, 1);
+  }
+
   static ServerConfig server(int id, int priority, boolean learner) {
     String aux = new NodeRef(id, new UUID(0, id)).toAux();
     return new ServerConfig(id, 0, "host:" + id, aux, learner, false, priority);

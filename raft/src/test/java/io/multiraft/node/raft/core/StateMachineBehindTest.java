@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.ServerConfig;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,11 @@ class StateMachineBehindTest {
     s.elect(1);
     s.core(2).setStateMachineBehind(() -> isBehind);
     s.fresh();
+  }
+
+  private void elect(ServerConfig... servers) {
+    s = new Scenario(RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT), List.of(servers));
+    elect();
   }
 
   private void assertLeaderBecomes(int id) {
@@ -35,6 +41,14 @@ class StateMachineBehindTest {
   @Test
   void takesOverIfNamed() {
     s.transfer(1, 2);
+    assertLeaderBecomes(2);
+  }
+
+  /** NuRaft does not know the flag that allows it to decline. */
+  @Test
+  void takesOverIfItIsANuRaftServer() {
+    elect(Scenario.voter(1), Scenario.nuRaftServer(2), Scenario.voter(3));
+    s.transfer(1, 0);
     assertLeaderBecomes(2);
   }
 
@@ -85,11 +99,7 @@ class StateMachineBehindTest {
 
   @Test
   void votesForALowerPriorityThanThatOfTheLostLeader() {
-    s =
-        new Scenario(
-            RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT),
-            List.of(Scenario.server(1, 5, false), Scenario.voter(2), Scenario.voter(3)));
-    elect();
+    elect(Scenario.server(1, 5, false), Scenario.voter(2), Scenario.voter(3));
     s.isolate(1);
     s.timeout(2);
     s.timeout(3); // lowers its target priority
@@ -111,6 +121,30 @@ class StateMachineBehindTest {
     assertThat(s.core(2).role()).isEqualTo(Role.FOLLOWER);
     s.timeout(3);
     assertLeaderBecomes(3);
+  }
+
+  @Test
+  void campaignsAtOnceIfItIsTheOnlyVoter() {
+    elect(Scenario.voter(1), Scenario.voter(2));
+    s.change(1, new MembershipChange.Demote(1));
+    s.exchange(1, 2);
+    s.loseTakeovers();
+    s.deliver(1, 2);
+    s.isolate(1);
+    assertThat(s.core(2).role()).isEqualTo(Role.FOLLOWER);
+    s.timeout(2);
+    assertLeaderBecomes(2);
+  }
+
+  /** It has no campaign to postpone, and each of its timeouts wakes quiescent voters. */
+  @Test
+  void keepsItsElectionTimeoutIfItIsALearner() {
+    elect(Scenario.voter(1), Scenario.server(2, 1, true));
+    s.isolate(1);
+    long first = s.core(2).nextDeadlineNanos();
+    s.timeout(2);
+    assertThat(s.core(2).nextDeadlineNanos() - first)
+        .isGreaterThanOrEqualTo(Scenario.ELECTION.toNanos());
   }
 
   @Test
