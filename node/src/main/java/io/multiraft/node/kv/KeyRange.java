@@ -1,6 +1,7 @@
 package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,12 @@ public record KeyRange(ByteString from, Optional<ByteString> to) implements KeyS
   static final Comparator<ByteString> ORDER = KeyRange::compare;
 
   private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+  /** Up to this length, comparing single bytes is faster than comparing buffers. */
+  private static final int SHORT_BYTES = 256;
+
+  /** A concatenated string is copied for its buffer, unless the chunk lies in one of its parts. */
+  private static final int CHUNK_BYTES = 16 << 10;
 
   /** All keys. */
   public static final KeyRange ALL = new KeyRange(ByteString.EMPTY, Optional.empty());
@@ -72,12 +79,30 @@ public record KeyRange(ByteString from, Optional<ByteString> to) implements KeyS
 
   static int compare(ByteString left, ByteString right) {
     int common = Math.min(left.size(), right.size());
-    for (int i = 0; i < common; i++) {
-      int difference = (left.byteAt(i) & 0xff) - (right.byteAt(i) & 0xff);
-      if (difference != 0) {
-        return difference;
+    int at = mismatch(left, right, common);
+    return at < common
+        ? Byte.compareUnsigned(left.byteAt(at), right.byteAt(at))
+        : left.size() - right.size();
+  }
+
+  /** Returns the first index at which the strings differ, or {@code end}. */
+  private static int mismatch(ByteString left, ByteString right, int end) {
+    int shortEnd = Math.min(end, SHORT_BYTES);
+    for (int i = 0; i < shortEnd; i++) {
+      if (left.byteAt(i) != right.byteAt(i)) {
+        return i;
       }
     }
-    return left.size() - right.size();
+    for (int start = shortEnd; start < end; start += CHUNK_BYTES) {
+      int offset = chunk(left, start, end).mismatch(chunk(right, start, end));
+      if (offset >= 0) {
+        return start + offset;
+      }
+    }
+    return end;
+  }
+
+  private static ByteBuffer chunk(ByteString bytes, int start, int end) {
+    return bytes.substring(start, Math.min(end, start + CHUNK_BYTES)).asReadOnlyByteBuffer();
   }
 }
