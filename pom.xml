@@ -96,8 +96,9 @@
     <tests.excluded>long</tests.excluded>
     <!-- how many times the usual rounds random tests do -->
     <multiraft.effort>1</multiraft.effort>
-    <!-- Most classes run for seconds, in which the optimizing compiler costs more than it saves. -->
-    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC</tests.jvm>
+    <!-- Most classes run for seconds, in which the optimizing compiler costs more than it saves.
+         Key stores exist only in memory; deriving their passwords' keys would take longer than many tests. -->
+    <tests.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1</tests.jvm>
     <!-- where tests look for Kubernetes' programs: in what the quickstart has built or downloaded, see the profiles -->
     <kubebuilder.assets>${env.HOME}/.cache/multiraft/assets</kubebuilder.assets>
   </properties>

@@ -120,6 +120,8 @@ public final class Main implements Callable<Integer> {
 
   /** Exits with 0 after a signal, with 1 on a failure, with 2 on invalid options. */
   public static void main(String[] arguments) {
+    // TLS keys pass through key stores in memory, whose passwords protect nothing.
+    System.getProperties().putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
     Main main = new Main();
     int exitCode = new CommandLine(main).execute(arguments);
     main.gaveUp = true;

@@ -80,6 +80,8 @@ public final class KubectlRaft implements Runnable {
 
   /** Exits with 0, with 1 if the command fails, or with 2 if the arguments are wrong. */
   public static void main(String[] arguments) {
+    // TLS keys pass through key stores in memory, whose passwords protect nothing.
+    System.getProperties().putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
     boolean completes = arguments.length > 0 && arguments[0].equals(Completion.COMMAND);
     System.exit(
         completes
