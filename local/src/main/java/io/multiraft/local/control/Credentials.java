@@ -23,7 +23,7 @@ record Credentials(
     Path serviceAccountKey,
     Path serviceAccountPublicKey) {
   private static final int TOKEN_BYTES = 32;
-  private static final int RSA_BITS = 2048;
+  private static final int CURVE_BITS = 256;
   private static final int PEM_LINE = 64;
 
   /** Creates new tokens, and the key unless it exists. */
@@ -32,7 +32,7 @@ record Credentials(
     Path privateKey = directory.resolve("service-account.key");
     Path publicKey = directory.resolve("service-account.pub");
     if (!Files.exists(publicKey)) {
-      KeyPair pair = rsa();
+      KeyPair pair = newKeyPair();
       LocalFiles.writePrivate(privateKey, pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
       LocalFiles.writePrivate(publicKey, pem("PUBLIC KEY", pair.getPublic().getEncoded()));
     }
@@ -54,13 +54,14 @@ record Credentials(
     return HexFormat.of().formatHex(bytes);
   }
 
-  private static KeyPair rsa() {
+  /** An RSA key would take seconds, without Java's optimizing compiler. */
+  private static KeyPair newKeyPair() {
     try {
-      KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-      generator.initialize(RSA_BITS);
+      KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+      generator.initialize(CURVE_BITS);
       return generator.generateKeyPair();
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has RSA", e);
+      throw new IllegalStateException("this Java has no elliptic curves", e);
     }
   }
 
