@@ -40,6 +40,7 @@ func main() {
 	node := flag.String("node", "../../bin/multiraft-node", "the program that runs a node")
 	quick := flag.Bool("quick", false, "leave out the suites that take long")
 	only := flag.String("run", "", "regular expression for the names of the tests to run, such as common/TestKVPut")
+	buildOnly := flag.Bool("build-only", false, "compile the tests, but do not run them")
 	flag.Usage = func() {
 		fmt.Fprintln(flag.CommandLine.Output(), "Runs etcd's and Kubernetes' tests against three nodes. Options:")
 		flag.PrintDefaults()
@@ -47,7 +48,7 @@ func main() {
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	passed, err := run(ctx, *node, *quick, *only)
+	passed, err := run(ctx, *node, *quick, *only, *buildOnly)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 	}
@@ -57,7 +58,7 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, node string, quick bool, only string) (bool, error) {
+func run(ctx context.Context, node string, quick bool, only string, buildOnly bool) (bool, error) {
 	filter, err := regexp.Compile(only)
 	if err != nil {
 		return false, err
@@ -79,6 +80,9 @@ func run(ctx context.Context, node string, quick bool, only string) (bool, error
 		return false, err
 	}
 	fmt.Printf("Built in %.0f s\n", time.Since(start).Seconds())
+	if buildOnly {
+		return true, nil
+	}
 
 	var servers *control
 	defer func() { servers.close() }()
