@@ -3,7 +3,9 @@ package io.multiraft.crds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -76,14 +78,21 @@ class ManualTest {
     assertThat(cited).hasSizeGreaterThan(20).isSubsetOf(sections);
   }
 
+  /** Does not enter the folders in which builds and Git may delete files meanwhile. */
   private static List<Path> sources(Path folder) throws IOException {
-    try (Stream<Path> files = Files.find(folder, 20, (path, type) -> isSource(path))) {
-      return files.toList();
+    List<Path> sources = new ArrayList<>();
+    try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {
+      for (Path path : paths) {
+        if (path.toString().endsWith(".java")) {
+          sources.add(path);
+        } else if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+            && !path.endsWith("target")
+            && !path.endsWith(".git")) {
+          sources.addAll(sources(path));
+        }
+      }
     }
-  }
-
-  private static boolean isSource(Path path) {
-    return path.toString().endsWith(".java") && !path.toString().contains("/target/");
+    return sources;
   }
 
   private static List<Path> pages() throws IOException {
