@@ -167,9 +167,12 @@ final class KeyTree {
     return copy;
   }
 
+  /** With {@code System.arraycopy}, Java's escape analysis takes seconds for the callers. */
   private void copyTo(KeyTree target, int targetIndex, int from, int to) {
-    System.arraycopy(keys, from, target.keys, targetIndex, to - from);
-    System.arraycopy(values, from, target.values, targetIndex, to - from);
+    for (int i = 0; i < to - from; i++) {
+      target.keys[targetIndex + i] = keys[from + i];
+      target.values[targetIndex + i] = values[from + i];
+    }
   }
 
   private int size() {
