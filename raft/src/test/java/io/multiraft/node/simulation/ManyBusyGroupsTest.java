@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SilentLog.class)
 class ManyBusyGroupsTest {
   private static final int GROUPS = 100;
-  private static final int ROUNDS = 30;
+  private static final int BUSY_ROUNDS = 100;
 
   private final ThreeNodes nodes = new ThreeNodes();
 
@@ -63,8 +63,20 @@ class ManyBusyGroupsTest {
     assertThat(ReplicaInspector.workingSet(nodes.member(1))).isEmpty();
   }
 
+  @Test
+  void anElectionAndAFewWritesDoNotMakeGroupsBusy() {
+    nodes.leadGroupsOnFirstNode(GROUPS);
+    writeToFirst(GROUPS, 20);
+    assertThat(ReplicaInspector.workingSet(nodes.member(1))).isEmpty();
+    assertThat(ReplicaInspector.workingSet(nodes.member(2))).isEmpty();
+  }
+
   private void writeToFirst(int groups) {
-    for (int round = 0; round < ROUNDS; round++) {
+    writeToFirst(groups, BUSY_ROUNDS);
+  }
+
+  private void writeToFirst(int groups, int rounds) {
+    for (int round = 0; round < rounds; round++) {
       for (int id = 1; id <= groups; id++) {
         nodes.write(nodes.nodes.get(1).groups().byId(id).orElseThrow());
       }

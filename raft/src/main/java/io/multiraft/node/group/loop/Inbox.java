@@ -19,8 +19,11 @@ public final class Inbox extends MpscQueue.Node<Inbox> {
   /** For about so many slices of other groups, a group stays in the processor's caches. */
   private static final int CACHED_SLICES = 64;
 
-  /** Finding the working set pays only for a group that needs it this often. */
-  private static final int BUSY_SLICES = 16;
+  /**
+   * Finding the working set pays only for a group that needs it this often: well above what an
+   * election and a few writes take.
+   */
+  private static final int BUSY_SLICES = 64;
 
   /**
    * It is found again, since arrays in it are replaced when they grow. Most do that early, so each

@@ -32,7 +32,7 @@ class PrefetcherTest {
 
   @BeforeEach
   void keepAllGroupsBusy() {
-    for (int i = 0; i < 20; i++) {
+    for (int i = 0; i < 70; i++) {
       turn(groups);
     }
   }
@@ -68,11 +68,11 @@ class PrefetcherTest {
   @Test
   void findsWorkingSetAgainLessAndLessOften() {
     Inbox inbox = group();
-    assertThat(slicesThatFindWorkingSet(inbox, 140_000))
-        .containsExactly(16, 272, 4_368, 69_904, 135_440);
+    assertThat(slicesThatFindWorkingSet(inbox, 150_000))
+        .containsExactly(64, 1_088, 17_472, 83_008, 148_544);
 
     inbox.forgetWorkingSet();
-    assertThat(slicesThatFindWorkingSet(inbox, 300)).containsExactly(16, 272);
+    assertThat(slicesThatFindWorkingSet(inbox, 1_100)).containsExactly(64, 1_088);
   }
 
   /** Between two of them, a thousand other groups are served. */
