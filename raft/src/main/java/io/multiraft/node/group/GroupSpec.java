@@ -129,19 +129,28 @@ public record GroupSpec(
     Set<Integer> nodes = new HashSet<>();
     for (ServerConfig member : members) {
       check(member.serverId() > 0, "members[].serverId must be 1 or more");
-      check(servers.add(member.serverId()), "members name server " + member.serverId() + " twice");
+      check(servers.add(member.serverId()), "members name server %s twice", member.serverId());
       int nodeId = nodeOf(member).nodeId();
       check(nodeId > 0, "members[].nodeId must be 1 or more");
-      check(nodes.add(nodeId), "members name node " + nodeId + " twice");
+      check(nodes.add(nodeId), "members name node %s twice", nodeId);
       checkText(member.endpoint(), "members[].address");
       check(HostPort.isHostAndPort(member.endpoint()), "members[].address must be host:port");
     }
   }
 
   private static void checkText(String text, String field) {
-    check(text != null && !text.isEmpty(), field + " is missing");
-    check(text.length() <= MAX_TEXT_CHARS, field + " is longer than " + MAX_TEXT_CHARS);
-    check(text.chars().allMatch(c -> c > ' ' && c < 127), field + " must be plain ASCII");
+    check(text != null && !text.isEmpty(), "%s is missing", field);
+    check(text.length() <= MAX_TEXT_CHARS, "%s is longer than " + MAX_TEXT_CHARS, field);
+    for (int i = 0; i < text.length(); i++) {
+      check(text.charAt(i) > ' ' && text.charAt(i) < 127, "%s must be plain ASCII", field);
+    }
+  }
+
+  /** Builds the message only if it is needed: a start checks thousands of groups. */
+  private static void check(boolean holds, String message, Object subject) {
+    if (!holds) {
+      throw new IllegalArgumentException(message.formatted(subject));
+    }
   }
 
   private static void check(boolean holds, String message) {

@@ -29,13 +29,17 @@ final class ApplyCursor {
 
   /** These entries, the next ones, are applied. */
   void advance(List<LogEntry> entries) {
-    for (int i = 0; i < entries.size(); i++) {
-      LogEntry entry = entries.get(i);
-      if (entry.type() == EntryType.CONF) {
-        config = ConfigCodec.decodeConfig(ByteBuffer.wrap(entry.payload())).withLogIndex(index + 1);
+    // Each term begins with a configuration, and only the last one counts.
+    for (int i = entries.size() - 1; i >= 0; i--) {
+      if (entries.get(i).type() == EntryType.CONF) {
+        ByteBuffer payload = ByteBuffer.wrap(entries.get(i).payload());
+        config = ConfigCodec.decodeConfig(payload).withLogIndex(index + 1 + i);
+        break;
       }
-      index++;
-      term = entry.term();
+    }
+    if (!entries.isEmpty()) {
+      index += entries.size();
+      term = entries.get(entries.size() - 1).term();
     }
   }
 }
