@@ -271,18 +271,25 @@ public final class Main implements Callable<Integer> {
   }
 
   private static int execute(String[] args) {
-    if (args.length > 0 && args[0].equals("single")) {
-      return new CommandLine(new SingleCommand()).execute(Arrays.copyOfRange(args, 1, args.length));
-    }
-    if (args.length > 0 && args[0].equals("dev")) {
-      return new CommandLine(new DevCommand(Main::start))
-          .execute(Arrays.copyOfRange(args, 1, args.length));
-    }
-    if (args.length > 0 && args[0].equals("train")) {
-      return new CommandLine(new TrainCommand(Main::start))
-          .execute(Arrays.copyOfRange(args, 1, args.length));
-    }
-    return new CommandLine(new Main()).execute(args);
+    Optional<CommandLine> command = subcommand(args.length > 0 ? args[0] : "");
+    return command.isPresent()
+        ? command.get().execute(Arrays.copyOfRange(args, 1, args.length))
+        : new CommandLine(new Main()).execute(args);
+  }
+
+  static Optional<CommandLine> subcommand(String name) {
+    return switch (name) {
+      case "single" -> Optional.of(withVersion(new CommandLine(new SingleCommand())));
+      case "dev" -> Optional.of(withVersion(new CommandLine(new DevCommand(Main::start))));
+      case "train" -> Optional.of(withVersion(new CommandLine(new TrainCommand(Main::start))));
+      default -> Optional.empty();
+    };
+  }
+
+  private static CommandLine withVersion(CommandLine command) {
+    command.getCommandSpec().versionProvider(new VersionProvider());
+    command.getSubcommands().values().forEach(Main::withVersion);
+    return command;
   }
 
   /** Starts a node with these command line options in this process. */

@@ -3,6 +3,7 @@ package io.multiraft.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.NodeConfig;
+import io.multiraft.node.NodeVersion;
 import io.multiraft.node.SnapshotConfig;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,6 +51,15 @@ class MainTest {
             .execute("--data=d", "--node-id=1", option);
     assertThat(exitCode).isEqualTo(2);
     assertThat(errors.toString()).contains(cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"single, --version", "dev, --version", "dev, add --version", "train, -V"})
+  void subcommandsPrintTheVersion(String name, String arguments) {
+    StringWriter out = new StringWriter();
+    CommandLine command = Main.subcommand(name).orElseThrow().setOut(new PrintWriter(out));
+    assertThat(command.execute(arguments.split(" "))).isZero();
+    assertThat(out.toString().strip()).isEqualTo("multiraft-node " + NodeVersion.CURRENT);
   }
 
   @ParameterizedTest
