@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import picocli.CommandLine.Model.CommandSpec;
 
 /** docs/commands.md explains options of a node as the program does. */
 class CommandsPageTest {
@@ -21,7 +20,7 @@ class CommandsPageTest {
   @Test
   void explainsOptions() throws IOException {
     String page = Files.readString(PAGE);
-    String table = CommandsPage.options(CommandSpec.forAnnotatedObject(new Main()));
+    String table = CommandsPage.options(Main.command().getCommandSpec());
     int begin = page.indexOf(BEGIN) + BEGIN.length();
     assertThat(page).contains(BEGIN).contains(END);
     String expected = page.substring(0, begin) + table + page.substring(page.indexOf(END));

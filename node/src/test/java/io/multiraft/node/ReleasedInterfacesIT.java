@@ -34,7 +34,7 @@ class ReleasedInterfacesIT {
   @ParameterizedTest
   @MethodSource("releases")
   void keepsReleasedOptions(Path release) throws Exception {
-    assertOptions(release.resolve("multiraft-node.help"), new Main());
+    assertOptions(release.resolve("multiraft-node.help"), Main.command().getCommandSpec());
     assertOptions(release.resolve("multiraft-node-single.help"), new SingleCommand());
   }
 

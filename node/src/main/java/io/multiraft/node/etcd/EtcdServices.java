@@ -1,5 +1,6 @@
 package io.multiraft.node.etcd;
 
+import com.google.protobuf.Descriptors;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.grpc.BindableService;
@@ -8,7 +9,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
+import io.grpc.ServiceDescriptor;
+import io.grpc.protobuf.ProtoFileDescriptorSupplier;
 import io.grpc.stub.ServerCalls;
 import io.multiraft.node.etcd.gateway.EtcdSchema;
 import io.multiraft.node.etcd.transport.DirectMethod;
@@ -50,8 +54,27 @@ record EtcdServices(
 
   <B extends ServerBuilder<B>> B addTo(B server) {
     checks.forEach(server::intercept);
-    services.forEach(service -> server.addService(EtcdSchema.describe(service.bindService())));
+    services.forEach(service -> server.addService(describe(service.bindService())));
     observers.forEach(server::addStreamTracerFactory);
     return server.fallbackHandlerRegistry(others).directExecutor();
+  }
+
+  /** Lets reflection show {@link EtcdSchema}, which is built when a client first asks. */
+  private static ServerServiceDefinition describe(ServerServiceDefinition service) {
+    ServiceDescriptor generated = service.getServiceDescriptor();
+    if (!(generated.getSchemaDescriptor() instanceof ProtoFileDescriptorSupplier own)) {
+      return service;
+    }
+    ProtoFileDescriptorSupplier schema =
+        () ->
+            EtcdSchema.service(generated.getName())
+                .map(Descriptors.ServiceDescriptor::getFile)
+                .orElseGet(own::getFileDescriptor);
+    ServiceDescriptor.Builder descriptor =
+        ServiceDescriptor.newBuilder(generated.getName()).setSchemaDescriptor(schema);
+    generated.getMethods().forEach(descriptor::addMethod);
+    ServerServiceDefinition.Builder described = ServerServiceDefinition.builder(descriptor.build());
+    service.getMethods().forEach(described::addMethod);
+    return described.build();
   }
 }

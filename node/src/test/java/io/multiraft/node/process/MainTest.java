@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Parsing of the command line. */
 class MainTest {
@@ -19,7 +20,7 @@ class MainTest {
   @ValueSource(strings = {"--open-metrics", "--lease-reads", "--plaintext-peers"})
   void flagWithoutValueMeansTrue(String flag) {
     for (String environment : new String[] {"false", "true"}) {
-      CommandLine command = new CommandLine(new Main());
+      CommandLine command = Main.command();
       command.setDefaultValueProvider(
           argument ->
               argument instanceof CommandLine.Model.OptionSpec option
@@ -46,18 +47,23 @@ class MainTest {
   void whatIsWrongIsNamed(String option, String cause) {
     StringWriter errors = new StringWriter();
     int exitCode =
-        new CommandLine(new Main())
-            .setErr(new PrintWriter(errors))
-            .execute("--data=d", "--node-id=1", option);
+        Main.command().setErr(new PrintWriter(errors)).execute("--data=d", "--node-id=1", option);
     assertThat(exitCode).isEqualTo(2);
     assertThat(errors.toString()).contains(cause);
   }
 
   @ParameterizedTest
-  @CsvSource({"single, --version", "dev, --version", "dev, add --version", "train, -V"})
-  void subcommandsPrintTheVersion(String name, String arguments) {
+  @CsvSource({
+    "'', --version",
+    "single, --version",
+    "dev, --version",
+    "dev, add --version",
+    "train, -V"
+  })
+  void commandsPrintTheVersion(String name, String arguments) {
     StringWriter out = new StringWriter();
-    CommandLine command = Main.subcommand(name).orElseThrow().setOut(new PrintWriter(out));
+    CommandLine command =
+        Main.subcommand(name).orElseGet(Main::command).setOut(new PrintWriter(out));
     assertThat(command.execute(arguments.split(" "))).isZero();
     assertThat(out.toString().strip()).isEqualTo("multiraft-node " + NodeVersion.CURRENT);
   }
@@ -89,9 +95,10 @@ class MainTest {
   }
 
   private static NodeConfig configWith(String option) {
-    Main main = new Main();
-    new CommandLine(main).parseArgs("--data=d", "--node-id=1", option);
-    return main.config();
+    CommandSpec spec = CommandSpec.create();
+    NodeOptions options = new NodeOptions(new OptionSet(spec));
+    new CommandLine(spec).parseArgs("--data=d", "--node-id=1", option);
+    return options.config();
   }
 
   private static Object valueOf(CommandLine command, String option, String... arguments) {

@@ -15,8 +15,6 @@ import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.lock.LockRequest;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.protobuf.ProtoFileDescriptorSupplier;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -98,24 +96,5 @@ public final class EtcdSchema {
    */
   public static Optional<ServiceDescriptor> service(String name) {
     return services().stream().filter(each -> each.getFullName().equals(name)).findFirst();
-  }
-
-  /**
-   * Returns a service with this schema, which reflection shows to clients; services of others are
-   * returned as they are.
-   */
-  public static ServerServiceDefinition describe(ServerServiceDefinition service) {
-    io.grpc.ServiceDescriptor generated = service.getServiceDescriptor();
-    Optional<FileDescriptor> file = service(generated.getName()).map(ServiceDescriptor::getFile);
-    if (file.isEmpty()) {
-      return service;
-    }
-    io.grpc.ServiceDescriptor.Builder descriptor =
-        io.grpc.ServiceDescriptor.newBuilder(generated.getName())
-            .setSchemaDescriptor((ProtoFileDescriptorSupplier) file::get);
-    generated.getMethods().forEach(descriptor::addMethod);
-    ServerServiceDefinition.Builder described = ServerServiceDefinition.builder(descriptor.build());
-    service.getMethods().forEach(described::addMethod);
-    return described.build();
   }
 }

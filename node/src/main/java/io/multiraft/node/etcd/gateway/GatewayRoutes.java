@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 
 /** The paths of etcd's API over HTTP. */
 final class GatewayRoutes {
-  private static final String PREFIX = "/v3/";
+  static final String PREFIX = "/v3/";
 
   /** Older clients use it for the same paths. */
-  private static final String BETA_PREFIX = "/v3beta/";
+  static final String BETA_PREFIX = "/v3beta/";
 
   private static final String PATHS =
       """
@@ -122,11 +122,6 @@ final class GatewayRoutes {
   }
 
   private GatewayRoutes() {}
-
-  /** Whether a path or URI belongs to etcd's API. */
-  static boolean contain(String uri) {
-    return uri.startsWith(PREFIX) || uri.startsWith(BETA_PREFIX);
-  }
 
   /** Returns the method that a URI stands for. */
   static Optional<Route> find(String uri) {

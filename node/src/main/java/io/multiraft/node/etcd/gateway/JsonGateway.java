@@ -34,9 +34,10 @@ public final class JsonGateway {
     this.maxRequestBytes = maxRequestBytes;
   }
 
-  /** Whether a request is for etcd's API. */
+  /** Whether a request is for etcd's API. Other requests do not wait for its routes to be built. */
   public static boolean serves(HttpRequest request) {
-    return GatewayRoutes.contain(request.uri());
+    String uri = request.uri();
+    return uri.startsWith(GatewayRoutes.PREFIX) || uri.startsWith(GatewayRoutes.BETA_PREFIX);
   }
 
   public IncompleteMessages incompleteRequests() {
