@@ -1,6 +1,8 @@
 package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
 import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.LeaseGrantRequest;
@@ -8,6 +10,7 @@ import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -199,16 +202,17 @@ public sealed interface KvCommand {
 
   /** Encodes the command as the payload of a log entry. */
   default byte[] encode() {
-    return Codec.encode(this);
+    return Codec.encode(this, 0).array();
   }
 
   /**
-   * Decodes the payload of a log entry; returns empty if it is not a command.
+   * Decodes the payload of a log entry; returns empty if it is not a command. The command may share
+   * the payload, which must never change.
    *
    * @throws IllegalStateException if a later version wrote it
    */
   static Optional<KvCommand> decode(byte[] payload) {
-    return Codec.decode(payload);
+    return Codec.decode(payload, 0);
   }
 
   /** Whether a log entry with this payload is a put. */
@@ -237,91 +241,106 @@ public sealed interface KvCommand {
 
     private Codec() {}
 
-    private static byte[] encode(KvCommand command) {
-      byte[] body = body(command);
-      return ByteBuffer.allocate(HEADER_BYTES + body.length)
+    /** Returns a buffer with the command at its end, after so many free bytes. */
+    private static ByteBuffer encode(KvCommand command, int free) {
+      return body(command, free + HEADER_BYTES)
+          .position(free)
           .put(MAGIC)
           .put(formatOf(command.kind()))
-          .put((byte) command.kind().code)
-          .put(body)
-          .array();
+          .put((byte) command.kind().code);
     }
 
     private static byte formatOf(Kind kind) {
       return kind.code < Kind.FIRST_OF_FORMAT_2 ? FORMAT : FORMAT_2;
     }
 
-    private static byte[] body(KvCommand command) {
+    private static ByteBuffer body(KvCommand command, int free) {
       return switch (command.kind()) {
-        case PUT -> ((Put) command).request.toByteArray();
-        case DELETE_RANGE -> ((DeleteRange) command).request.toByteArray();
-        case TXN -> ((Txn) command).request.toByteArray();
-        case COMPACT -> ((Compact) command).request.toByteArray();
-        case LEASE_GRANT -> ((LeaseGrant) command).request.toByteArray();
-        case LEASE_REVOKE -> ((LeaseRevoke) command).request.toByteArray();
+        case PUT -> after(free, ((Put) command).request);
+        case DELETE_RANGE -> after(free, ((DeleteRange) command).request);
+        case TXN -> after(free, ((Txn) command).request);
+        case COMPACT -> after(free, ((Compact) command).request);
+        case LEASE_GRANT -> after(free, ((LeaseGrant) command).request);
+        case LEASE_REVOKE -> after(free, ((LeaseRevoke) command).request);
         case LEASE_KEEP_ALIVE ->
-            KvResult.toBytes(
-                ((LeaseKeepAlive) command).leaseIds.stream().mapToLong(Long::longValue));
+            after(free, ((LeaseKeepAlive) command).leaseIds.stream().mapToLong(Long::longValue));
         case LEASE_EXPIRE ->
-            KvResult.toBytes(
+            after(
+                free,
                 ((LeaseExpire) command)
                     .leases.stream()
                         .flatMapToLong(lease -> LongStream.of(lease.leaseId, lease.renewedIndex)));
-        case LEASE_EXTEND ->
-            KvResult.toBytes(LongStream.of(((LeaseExtend) command).extensionMillis));
-        case SET_QUOTA -> KvResult.toBytes(LongStream.of(((SetQuota) command).maxBytes));
-        case SPACE_ALARM -> KvResult.toBytes(LongStream.of(((SpaceAlarm) command).raised ? 1 : 0));
-        case AUTH -> auth((Auth) command);
-        case AS_USER -> named(((AsUser) command).user, ((AsUser) command).command);
-        case SET_CLIENTS -> ((SetClients) command).clients.encode();
-        case AS_CLIENT -> named(((AsClient) command).client.text(), ((AsClient) command).command);
+        case LEASE_EXTEND -> after(free, LongStream.of(((LeaseExtend) command).extensionMillis));
+        case SET_QUOTA -> after(free, LongStream.of(((SetQuota) command).maxBytes));
+        case SPACE_ALARM -> after(free, LongStream.of(((SpaceAlarm) command).raised ? 1 : 0));
+        case AUTH -> auth((Auth) command, free);
+        case AS_USER -> named(((AsUser) command).user, ((AsUser) command).command, free);
+        case SET_CLIENTS -> after(free, ((SetClients) command).clients.encode());
+        case AS_CLIENT ->
+            named(((AsClient) command).client.text(), ((AsClient) command).command, free);
       };
     }
 
-    private static byte[] auth(Auth command) {
-      ByteBuffer out = ByteBuffer.allocate(1 + command.request.size());
-      out.put((byte) command.change.code());
-      command.request.copyTo(out);
-      return out.array();
+    private static ByteBuffer after(int free, MessageLite request) {
+      byte[] bytes = new byte[free + request.getSerializedSize()];
+      try {
+        request.writeTo(CodedOutputStream.newInstance(bytes, free, bytes.length - free));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e); // the array is large enough
+      }
+      return ByteBuffer.wrap(bytes);
+    }
+
+    private static ByteBuffer after(int free, LongStream numbers) {
+      return after(free, KvResult.toBytes(numbers));
+    }
+
+    private static ByteBuffer after(int free, byte[] bytes) {
+      return ByteBuffer.allocate(free + bytes.length).put(free, bytes);
+    }
+
+    private static ByteBuffer auth(Auth command, int free) {
+      return after(free + 1, command.request.toByteArray()).put(free, (byte) command.change.code());
     }
 
     /** A command in somebody's name. */
-    private static byte[] named(String who, KvCommand command) {
+    private static ByteBuffer named(String who, KvCommand command, int free) {
       byte[] name = who.getBytes(StandardCharsets.UTF_8);
-      byte[] inner = encode(command);
-      return ByteBuffer.allocate(Integer.BYTES + name.length + inner.length)
+      return encode(command, free + Integer.BYTES + name.length)
+          .position(free)
           .putInt(name.length)
-          .put(name)
-          .put(inner)
-          .array();
+          .put(name);
     }
 
-    private static Optional<KvCommand> decode(byte[] payload) {
-      if (payload.length < HEADER_BYTES
-          || payload[0] != MAGIC
-          || Byte.toUnsignedInt(payload[1]) > LAST_FORMAT) {
+    private static Optional<KvCommand> decode(byte[] payload, int start) {
+      int bodyBytes = payload.length - start - HEADER_BYTES;
+      if (bodyBytes < 0
+          || payload[start] != MAGIC
+          || Byte.toUnsignedInt(payload[start + 1]) > LAST_FORMAT) {
         return Optional.empty();
       }
-      if (payload[1] != FORMAT && payload[1] != FORMAT_2) {
+      byte format = payload[start + 1];
+      byte code = payload[start + 2];
+      if (format != FORMAT && format != FORMAT_2) {
         throw new IllegalStateException(
             "unsupported command format "
-                + payload[1]
+                + format
                 + ", this version reads formats up to "
                 + FORMAT_2);
       }
-      Optional<Kind> kind = Kind.of(payload[2]);
-      if (kind.isEmpty() && payload[1] == FORMAT_2) {
-        throw new IllegalStateException("unsupported command " + payload[2]);
+      Optional<Kind> kind = Kind.of(code);
+      if (kind.isEmpty() && format == FORMAT_2) {
+        throw new IllegalStateException("unsupported command " + code);
       }
-      if (kind.isEmpty() || formatOf(kind.get()) != payload[1]) {
+      if (kind.isEmpty() || formatOf(kind.get()) != format) {
         return Optional.empty();
       }
-      ByteBuffer body = ByteBuffer.wrap(payload, HEADER_BYTES, payload.length - HEADER_BYTES);
+      ByteBuffer body = ByteBuffer.wrap(payload, start + HEADER_BYTES, bodyBytes);
       try {
         return switch (kind.get()) {
-          case PUT -> Optional.of(new Put(PutRequest.parseFrom(body)));
+          case PUT -> Optional.of(new Put(SharedValues.parsePut(body)));
           case DELETE_RANGE -> Optional.of(new DeleteRange(DeleteRangeRequest.parseFrom(body)));
-          case TXN -> Optional.of(new Txn(TxnRequest.parseFrom(body)));
+          case TXN -> Optional.of(new Txn(SharedValues.parseTxn(body)));
           case COMPACT -> Optional.of(new Compact(CompactionRequest.parseFrom(body)));
           case LEASE_GRANT -> Optional.of(new LeaseGrant(LeaseGrantRequest.parseFrom(body)));
           case LEASE_REVOKE -> Optional.of(new LeaseRevoke(LeaseRevokeRequest.parseFrom(body)));
@@ -361,7 +380,7 @@ public sealed interface KvCommand {
       }
       byte[] name = new byte[length];
       body.get(name);
-      return decode(rest(body))
+      return decode(body.array(), body.position())
           .filter(inner -> inner.kind().code < kind.code)
           .map(inner -> command.apply(new String(name, StandardCharsets.UTF_8), inner));
     }

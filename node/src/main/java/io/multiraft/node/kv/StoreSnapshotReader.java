@@ -121,7 +121,9 @@ final class StoreSnapshotReader {
     try {
       KeyValue.Builder kv = KeyValue.newBuilder().mergeFrom(buffer, 0, size);
       require(!kv.getKey().isEmpty(), "no key");
-      return kv;
+      return LargeValues.isLarge(kv.getValue())
+          ? kv.setValue(LargeValues.split(kv.getValue()))
+          : kv;
     } catch (InvalidProtocolBufferException e) {
       throw new IOException("damaged key-value snapshot: invalid key-value record", e);
     }
