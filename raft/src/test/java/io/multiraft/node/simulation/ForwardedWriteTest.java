@@ -11,9 +11,24 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A follower has answered a write, and no request of the leader brings the new commit index. */
+/** Writes that a follower passes on to its leader. */
 @ExtendWith(SilentLog.class)
 class ForwardedWriteTest {
+  @Test
+  void waitsForLeaderAsLongAsRequestTimeout() throws IOException {
+    ThreeNodes nodes = new ThreeNodes(false, SimulatedNode.MAX_LOG_BYTES, 60_000);
+    RaftServer follower = nodes.member(nodes.leader().status().serverId() % 3 + 1);
+    nodes.dropped = frame -> frame.type() == MessageType.CLIENT_REQUEST;
+
+    CompletableFuture<byte[]> write = follower.append(new Command(0, 1_000_000).encode());
+
+    nodes.run(55_000 * World.MILLI, Set.of());
+    assertThat(write).isNotDone();
+    nodes.run(10_000 * World.MILLI, Set.of());
+    assertThat(write).isCompletedExceptionally();
+  }
+
+  /** No request of the leader brings the new commit index. */
   @Test
   void followerAppliesWriteThatItHasAnswered() throws IOException {
     ThreeNodes nodes = new ThreeNodes();

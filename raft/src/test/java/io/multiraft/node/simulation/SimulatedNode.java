@@ -61,7 +61,7 @@ import java.util.random.RandomGenerator;
 final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.Disk {
   static final int ELECTION_TIMEOUT_MILLIS = 300;
   private static final int HEARTBEAT_MILLIS = 60;
-  private static final int REQUEST_TIMEOUT_MILLIS = 1_000;
+  static final int REQUEST_TIMEOUT_MILLIS = 1_000;
   private static final int LOOPS = 2;
   private static final int SEGMENT_BYTES = 16 << 10;
   static final long MAX_LOG_BYTES = 4 * SEGMENT_BYTES;
@@ -90,6 +90,10 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     Iterable<Integer> groupIds();
 
     PortMetrics metrics();
+
+    default int requestTimeoutMillis() {
+      return REQUEST_TIMEOUT_MILLIS;
+    }
 
     default long maxLogBytes() {
       return MAX_LOG_BYTES;
@@ -349,7 +353,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
             ELECTION_TIMEOUT_MILLIS,
             HEARTBEAT_MILLIS,
             1_000,
-            REQUEST_TIMEOUT_MILLIS,
+            environment.requestTimeoutMillis(),
             LOOPS,
             1,
             SNAPSHOTS,

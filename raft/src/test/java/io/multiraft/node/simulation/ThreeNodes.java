@@ -36,6 +36,7 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
 
   private final boolean statesOnDisk;
   private final long maxLogBytes;
+  private final int requestTimeoutMillis;
   private long lastValue;
 
   ThreeNodes() throws IOException {
@@ -47,6 +48,11 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
   }
 
   ThreeNodes(boolean statesOnDisk, long maxLogBytes) throws IOException {
+    this(statesOnDisk, maxLogBytes, SimulatedNode.REQUEST_TIMEOUT_MILLIS);
+  }
+
+  ThreeNodes(boolean statesOnDisk, long maxLogBytes, int requestTimeoutMillis) throws IOException {
+    this.requestTimeoutMillis = requestTimeoutMillis;
     this.statesOnDisk = statesOnDisk;
     this.maxLogBytes = maxLogBytes;
     Map<Integer, NodeRef> refs = new TreeMap<>();
@@ -139,6 +145,11 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
   @Override
   public boolean keepsStateOnDisk(int groupId, int nodeId) {
     return statesOnDisk;
+  }
+
+  @Override
+  public int requestTimeoutMillis() {
+    return requestTimeoutMillis;
   }
 
   @Override

@@ -82,6 +82,11 @@ final class ForwardedProposal implements PeerResponse {
   }
 
   @Override
+  public boolean isAwaited(long nowNanos) {
+    return proposal.deadlineNanos() - nowNanos > 0;
+  }
+
+  @Override
   public void onFailure(boolean surelyNotSent) {
     if (surelyNotSent) {
       listener.notAppended(proposal);

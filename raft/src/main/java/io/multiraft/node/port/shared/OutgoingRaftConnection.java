@@ -345,7 +345,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
       channel.close();
       return;
     }
-    sent.expire(now - ANSWER_TIMEOUT_NANOS);
+    sent.expire(now, ANSWER_TIMEOUT_NANOS);
     boolean slow = asked && capable && silentNanos > TimeUnit.MILLISECONDS.toNanos(SWEEP_MILLIS);
     if (slow || (incarnationDoubted && !asked)) {
       incarnationDoubted = false;

@@ -16,6 +16,11 @@ public interface PeerResponse {
     return false;
   }
 
+  /** Whether to wait for the response although the connection's own timeout is over. */
+  default boolean isAwaited(long nowNanos) {
+    return false;
+  }
+
   /**
    * Called if there will be no response.
    *

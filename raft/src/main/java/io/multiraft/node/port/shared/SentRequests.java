@@ -110,11 +110,13 @@ final class SentRequests {
     return true;
   }
 
-  /** Fails requests sent before {@code nanos}. */
-  void expire(long nanos) {
+  /** Fails requests that are older than the timeout, unless their senders wait longer. */
+  void expire(long nowNanos, long timeoutNanos) {
     List<Long> old = new ArrayList<>(0);
     for (PrimitiveEntry<Outbound> sent : byRequestId.entries()) {
-      if (sent.value().sentNanos() - nanos <= 0) {
+      Outbound request = sent.value();
+      if (nowNanos - request.sentNanos() >= timeoutNanos
+          && !request.response().isAwaited(nowNanos)) {
         old.add(sent.key());
       }
     }
