@@ -6,6 +6,7 @@
 // In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
 // watches open. "step" does the next step with a large store; after the last, its answer is empty.
 // "fill" only puts its keys, which are put again steadily from "start-writes" to "stop-writes".
+// "values N" sets the bytes of a value for the next rounds.
 package main
 
 import (
@@ -58,7 +59,7 @@ func serve(args []string, files transport.TLSInfo) error {
 	if err != nil {
 		return err
 	}
-	load := &workload{store: client, groups: groups}
+	load := newWorkload(client, groups)
 	large := &largeStore{client: client}
 	lines := bufio.NewScanner(input)
 	for lines.Scan() && lines.Text() != "quit" {
@@ -87,7 +88,10 @@ func execute(client *client, load *workload, large *largeStore, line string) (st
 	case "stop-writes":
 		return large.stopWrites()
 	case "verify":
-		return strconv.Itoa(len(load.slots)), load.verify()
+		return strconv.Itoa(len(load.allSlots())), load.verify()
+	}
+	if _, err := fmt.Sscanf(line, "values %d", &load.valueBytes); err == nil {
+		return "", nil
 	}
 	var watches int
 	if _, err := fmt.Sscanf(line, "watch %d", &watches); err == nil {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"maps"
 	"math/rand"
 	"slices"
 	"time"
@@ -34,9 +35,14 @@ type store interface {
 // workload is a closed loop: each slot has one request under way and its own key, so that the last
 // value and the number of writes of every key are known and every read can be checked.
 type workload struct {
-	store  store
-	groups int
-	slots  []*slot
+	store      store
+	groups     int
+	valueBytes int             // of the next rounds
+	slots      map[int][]*slot // by the size of their values
+}
+
+func newWorkload(store store, groups int) *workload {
+	return &workload{store: store, groups: groups, valueBytes: valueBytes, slots: map[int][]*slot{}}
 }
 
 type slot struct {
@@ -61,16 +67,18 @@ type result struct {
 // run works for a time with so many requests outstanding, spread evenly over the groups. It fails
 // if a read returned something else than what was written last.
 func (w *workload) run(kind request, outstanding int, duration time.Duration) (result, error) {
-	for number := len(w.slots); number < outstanding; number++ {
-		value := make([]byte, valueBytes)
+	slots := w.slots[w.valueBytes]
+	for number := len(slots); number < outstanding; number++ {
+		value := make([]byte, w.valueBytes)
 		rand.New(rand.NewSource(int64(number))).Read(value)
-		key := fmt.Sprintf("slot-%06d", number)
-		w.slots = append(w.slots, &slot{store: w.store, group: number % w.groups, key: key, value: value})
+		key := fmt.Sprintf("%04d-%06d", w.valueBytes, number)
+		slots = append(slots, &slot{store: w.store, group: number % w.groups, key: key, value: value})
 	}
+	w.slots[w.valueBytes] = slots
 	each := make([]result, outstanding)
 	start := time.Now()
 	err := inParallel(outstanding, func(number int) (err error) {
-		each[number], err = w.slots[number].run(kind, start, duration)
+		each[number], err = slots[number].run(kind, start, duration)
 		return err
 	})
 	all := result{duration: duration}
@@ -85,9 +93,13 @@ func (w *workload) run(kind request, outstanding int, duration time.Duration) (r
 	return all, err
 }
 
+func (w *workload) allSlots() []*slot {
+	return slices.Concat(slices.Collect(maps.Values(w.slots))...)
+}
+
 // verify reads every key back.
 func (w *workload) verify() error {
-	for _, s := range w.slots {
+	for _, s := range w.allSlots() {
 		version, value, err := s.store.get(s.group, s.key)
 		if err == nil {
 			err = s.check(version, value)
@@ -150,7 +162,7 @@ func (s *slot) check(version int64, value []byte) error {
 		return nil // never written
 	}
 	written := s.acknowledged + s.unknown
-	if version >= s.acknowledged && version <= written && len(value) == valueBytes {
+	if version >= s.acknowledged && version <= written && len(value) == len(s.value) {
 		sequence := int64(binary.BigEndian.Uint64(value))
 		if sequence >= s.acknowledgedSequence && sequence <= written &&
 			bytes.Equal(value[sequenceBytes:], s.value[sequenceBytes:]) {

@@ -39,7 +39,7 @@ func (k *oneKey) list(int, string) (int64, []byte, error) {
 
 func writtenTwice(t *testing.T) (*workload, *oneKey) {
 	key := &oneKey{}
-	load := &workload{store: key, groups: 1}
+	load := newWorkload(key, 1)
 	for len(key.versions) < 2 {
 		if _, err := load.run(put, 1, time.Millisecond); err != nil {
 			t.Fatal(err)
@@ -59,6 +59,22 @@ func TestALostWriteIsFound(t *testing.T) {
 	}
 }
 
+func TestValuesOfAnotherSizeHaveTheirOwnKey(t *testing.T) {
+	load, key := writtenTwice(t)
+	load.valueBytes = 8192
+	for before := len(key.versions); len(key.versions) == before; {
+		if _, err := load.run(put, 1, time.Millisecond); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if bytes := len(key.versions[len(key.versions)-1]); bytes != 8192 {
+		t.Errorf("a value of %d bytes", bytes)
+	}
+	if slots := load.allSlots(); len(slots) != 2 || slots[0].key == slots[1].key {
+		t.Error("the sizes share a key")
+	}
+}
+
 func TestAListWithoutTheKeyIsFound(t *testing.T) {
 	load, _ := writtenTwice(t)
 	if _, err := load.run(list, 1, time.Minute); err == nil {
@@ -68,11 +84,11 @@ func TestAListWithoutTheKeyIsFound(t *testing.T) {
 
 func TestATransactionExpectsTheAcknowledgedWrites(t *testing.T) {
 	load, key := writtenTwice(t)
-	if err := load.slots[0].write(txn); err != nil {
+	if err := load.slots[valueBytes][0].write(txn); err != nil {
 		t.Fatal(err)
 	}
 	key.behind = 1
-	if load.slots[0].write(txn) == nil {
+	if load.slots[valueBytes][0].write(txn) == nil {
 		t.Error("the last write is missing, and the transaction succeeds")
 	}
 }
@@ -89,7 +105,7 @@ func TestAStaleReadEndsTheRound(t *testing.T) {
 func TestAFailedWriteMayBeThereOrNot(t *testing.T) {
 	load, key := writtenTwice(t)
 	key.failure = errors.New("timed out")
-	if load.slots[0].write(put) == nil {
+	if load.slots[valueBytes][0].write(put) == nil {
 		t.Fatal("the write did not fail")
 	}
 	for key.behind = 0; key.behind <= 1; key.behind++ {

@@ -32,6 +32,7 @@ final class Cluster implements AutoCloseable {
   private final Metrics metrics;
   private final LoadProcess load;
   private final Servers servers;
+  private final long startNanos;
   private long startMillis;
 
   private Cluster(SystemKind kind, Path home, Path directory, int groups, ServerOptions options)
@@ -46,6 +47,7 @@ final class Cluster implements AutoCloseable {
         new LoadProcess(
             kind.loadCommand(home, endpoints.clients(), groups, options.tls()),
             directory.resolve("load.log"));
+    startNanos = System.nanoTime();
     try {
       servers = Servers.start(kind, home, directory, endpoints, groups, options);
     } catch (IOException e) {
@@ -58,11 +60,10 @@ final class Cluster implements AutoCloseable {
   static Cluster start(
       SystemKind kind, Path home, Path directory, int groups, ServerOptions options)
       throws IOException, InterruptedException {
-    long start = System.nanoTime();
     Cluster cluster = new Cluster(kind, home, directory, groups, options);
     try {
       cluster.awaitReady();
-      cluster.startMillis = (System.nanoTime() - start) / 1_000_000;
+      cluster.startMillis = (System.nanoTime() - cluster.startNanos) / 1_000_000;
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
@@ -100,7 +101,7 @@ final class Cluster implements AutoCloseable {
     }
   }
 
-  /** How long {@link #start} took. */
+  /** From the start of the servers until they were ready. */
   long startMillis() {
     return startMillis;
   }
@@ -111,6 +112,9 @@ final class Cluster implements AutoCloseable {
 
   /** One round: what the load saw, and what it cost all the while. */
   Finding.Round run(Sheet sheet, int millis) throws IOException, InterruptedException {
+    if (Sheet.ETCD_API.contains(kind)) {
+      command("values " + sheet.valueBytes());
+    }
     if (sheet.watches() > 0) {
       command("watch " + sheet.watches());
     }

@@ -18,6 +18,7 @@ import java.util.Set;
  *
  * @param outstanding requests under way at any time, spread evenly over the groups
  * @param watches open meanwhile, each in a stream of its own, of keys that nobody writes
+ * @param valueBytes other than {@link #USUAL_VALUE_BYTES} only for etcd's API
  * @param systems that do it
  */
 record Sheet(
@@ -26,12 +27,15 @@ record Sheet(
     int groups,
     int outstanding,
     int watches,
+    int valueBytes,
     Set<SystemKind> systems) {
   /** Asked through the same client, so they are compared with each other. */
   static final Set<SystemKind> ETCD_API = Set.of(MULTIRAFT, ETCD);
 
   private static final Set<SystemKind> EVERY =
       Set.of(MULTIRAFT, ETCD, LIBRARY, SINGLE, JRAFT, RATIS);
+
+  private static final int USUAL_VALUE_BYTES = 256;
 
   static final List<Sheet> ALL =
       List.of(
@@ -45,18 +49,22 @@ record Sheet(
           new Sheet("lists-64", Request.LIST, 1, 64, ETCD_API),
           new Sheet("txns-1", Request.TXN, 1, 1, ETCD_API),
           new Sheet("txns-64", Request.TXN, 1, 64, ETCD_API),
-          new Sheet("watches-64", Request.PUT, 1, 64, 2_000, ETCD_API),
+          new Sheet("watches-64", Request.PUT, 1, 64, 2_000, USUAL_VALUE_BYTES, ETCD_API),
+          new Sheet("puts-8k", Request.PUT, 1, 64, 0, 8 << 10, ETCD_API),
+          new Sheet("puts-128k", Request.PUT, 1, 16, 0, 128 << 10, ETCD_API),
+          new Sheet("puts-1m", Request.PUT, 1, 8, 0, 1 << 20, ETCD_API),
+          new Sheet("gets-128k", Request.GET, 1, 16, 0, 128 << 10, ETCD_API),
           new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(LIBRARY, JRAFT)),
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
 
   Sheet(String name, Request request, int groups, int outstanding, Set<SystemKind> systems) {
-    this(name, request, groups, outstanding, 0, systems);
+    this(name, request, groups, outstanding, 0, USUAL_VALUE_BYTES, systems);
   }
 
   /** The sheets with these names; without any, those of a whole run. */
   static List<Sheet> chosen(List<String> names) {
     return names.isEmpty()
-        ? ALL.stream().map(Sheet::inWholeRun).toList()
+        ? ALL.stream().filter(sheet -> !sheet.hasLargeValues()).map(Sheet::inWholeRun).toList()
         : ALL.stream().filter(sheet -> names.contains(sheet.name)).toList();
   }
 
@@ -69,7 +77,11 @@ record Sheet(
     if (groups > 1) {
       quick.remove(MULTIRAFT);
     }
-    return new Sheet(name, request, groups, outstanding, watches, quick);
+    return new Sheet(name, request, groups, outstanding, watches, valueBytes, quick);
+  }
+
+  private boolean hasLargeValues() {
+    return valueBytes > USUAL_VALUE_BYTES;
   }
 
   /** The same work for one group. */
@@ -84,7 +96,7 @@ record Sheet(
   String title() {
     return String.format(
         Locale.ROOT,
-        "%s, %,d %s, %,d outstanding%s",
+        "%s, %,d %s, %,d outstanding%s%s",
         switch (request) {
           case PUT -> "puts";
           case GET -> "gets";
@@ -94,6 +106,9 @@ record Sheet(
         groups,
         groups == 1 ? "group" : "groups",
         outstanding,
-        watches == 0 ? "" : String.format(Locale.ROOT, ", %,d idle watches", watches));
+        watches == 0 ? "" : String.format(Locale.ROOT, ", %,d idle watches", watches),
+        hasLargeValues()
+            ? String.format(Locale.ROOT, ", values of %,d KiB", valueBytes >> 10)
+            : "");
   }
 }
