@@ -338,9 +338,9 @@ public sealed interface KvCommand {
       ByteBuffer body = ByteBuffer.wrap(payload, start + HEADER_BYTES, bodyBytes);
       try {
         return switch (kind.get()) {
-          case PUT -> Optional.of(new Put(SharedValues.parsePut(body)));
+          case PUT -> Optional.of(new Put(WriteParser.parsePut(body)));
           case DELETE_RANGE -> Optional.of(new DeleteRange(DeleteRangeRequest.parseFrom(body)));
-          case TXN -> Optional.of(new Txn(SharedValues.parseTxn(body)));
+          case TXN -> Optional.of(new Txn(WriteParser.parseTxn(body)));
           case COMPACT -> Optional.of(new Compact(CompactionRequest.parseFrom(body)));
           case LEASE_GRANT -> Optional.of(new LeaseGrant(LeaseGrantRequest.parseFrom(body)));
           case LEASE_REVOKE -> Optional.of(new LeaseRevoke(LeaseRevokeRequest.parseFrom(body)));

@@ -11,7 +11,7 @@ import java.util.List;
  * counts.
  */
 final class LargeValues {
-  private static final int MAX_WHOLE_BYTES = 128 << 10;
+  static final int MAX_WHOLE_BYTES = 128 << 10;
   private static final int PIECE_BYTES = 32 << 10;
 
   private LargeValues() {}

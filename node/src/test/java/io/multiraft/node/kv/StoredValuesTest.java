@@ -19,18 +19,16 @@ import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which memory a value takes on its way through a log entry into the store. */
 class StoredValuesTest {
   private final KeyValueStateMachine machine = new KeyValueStateMachine();
 
-  @Test
-  void valueIsCopiedOnlyIntoItsEntry() {
-    int bytes = 100_000;
+  @ParameterizedTest
+  @ValueSource(ints = {100_000, 1_000_000})
+  void valueIsCopiedOnceIntoItsEntryAndOnceOutOfIt(int bytes) {
     KvCommand command = new KvCommand.AsUser("alice", new KvCommand.Put(put("key", bytes)));
     assertThat(KvCommand.decode(command.encode())).contains(command);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -38,32 +36,24 @@ class StoredValuesTest {
     long before = threads.getCurrentThreadAllocatedBytes();
     KvCommand.decode(command.encode());
 
-    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(2L * bytes);
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(3L * bytes);
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "3, 1000, false",
-    "3, 5000, true",
-    "500, 5000, false",
-    "3, 131072, true",
-    "3, 131073, false"
-  })
-  void onlyValueThatFillsItsEntryKeepsIt(int keyBytes, int valueBytes, boolean keeps)
-      throws KvException {
-    PutRequest put = put("k".repeat(keyBytes), valueBytes);
+  @ValueSource(ints = {1_000, 131_072, 131_073})
+  void storeDoesNotKeepEntryOfPut(int valueBytes) throws KvException {
+    PutRequest put = put("key", valueBytes);
     byte[] entry = apply(new KvCommand.Put(put));
-    assertThat(stored(machine, put)).isEqualTo(put.getValue());
 
     Arrays.fill(entry, (byte) 0);
 
-    assertThat(stored(machine, put).equals(put.getValue())).isNotEqualTo(keeps);
+    assertThat(stored(machine, put)).isEqualTo(put.getValue());
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void smallValueDoesNotKeepEntryOfTransaction(int comparedVersion) throws KvException {
-    PutRequest large = put("large", 50_000);
+  void storeDoesNotKeepEntryOfTransaction(int comparedVersion) throws KvException {
+    PutRequest large = put("large", 500_000);
     PutRequest small = put("small", 100);
     List<RequestOp> branch =
         List.of(
@@ -83,12 +73,13 @@ class StoredValuesTest {
     Arrays.fill(entry, (byte) 0);
 
     assertThat(stored(machine, small)).isEqualTo(small.getValue());
-    assertThat(stored(machine, large)).as("shared").isNotEqualTo(large.getValue());
+    assertThat(stored(machine, large)).isEqualTo(large.getValue());
+    assertInPieces(stored(machine, large));
   }
 
   /** Members of all versions must agree on what is a command. */
   @ParameterizedTest
-  @ValueSource(ints = {100, 50_000})
+  @ValueSource(ints = {100, 500_000})
   void entryWithStrayEndOfGroupIsNoCommand(int valueBytes) {
     byte[] valid = new KvCommand.Put(put("key", valueBytes)).encode();
     byte[] entry = Arrays.copyOf(valid, valid.length + 1);
@@ -114,11 +105,14 @@ class StoredValuesTest {
 
     for (KeyValueStateMachine each : List.of(machine, restored)) {
       assertThat(stored(each, put)).isEqualTo(put.getValue());
-      assertThat(stored(each, put).asReadOnlyByteBufferList())
-          .allMatch(piece -> piece.capacity() <= 64 << 10);
+      assertInPieces(stored(each, put));
       assertThat(each.stateHash()).isEqualTo(whole.stateHash());
       assertThat(each.hash(0)).isEqualTo(KvHash.of(whole, 0));
     }
+  }
+
+  private static void assertInPieces(ByteString value) {
+    assertThat(value.asReadOnlyByteBufferList()).allMatch(piece -> piece.capacity() <= 64 << 10);
   }
 
   private byte[] apply(KvCommand command) {
