@@ -70,7 +70,7 @@ func (s *largeStore) probe(ctx context.Context, events clientv3.WatchChan) error
 	if err != nil {
 		return err
 	}
-	return awaitEvent(events, func(event *clientv3.Event) bool { return event.Kv.ModRevision == response.Header.Revision })
+	return awaitRevision(events, response.Header.Revision)
 }
 
 func awaitEvent(events clientv3.WatchChan, isLast func(*clientv3.Event) bool) error {

@@ -100,10 +100,16 @@ func execute(client *client, load *workload, large *largeStore, line string) (st
 	var kind request
 	var outstanding, millis int
 	_, err := fmt.Sscanf(line, "run %s %d %d", &kind, &outstanding, &millis)
-	if err != nil || (kind != put && kind != get && kind != list && kind != txn) {
+	duration := time.Duration(millis) * time.Millisecond
+	var result result
+	switch {
+	case err == nil && preparations[kind] != nil:
+		result, err = coordinate(client, preparations[kind], outstanding, duration)
+	case err == nil && (kind == put || kind == get || kind == list || kind == txn):
+		result, err = load.run(kind, outstanding, duration)
+	default:
 		return "", fmt.Errorf("unknown command %q", line)
 	}
-	result, err := load.run(kind, outstanding, time.Duration(millis)*time.Millisecond)
 	if result.failures > 0 {
 		fmt.Fprintln(os.Stderr, result.failures, "failures, the last:", result.lastFailure)
 	}

@@ -13,7 +13,6 @@ import (
 const (
 	valueBytes    = 256
 	sequenceBytes = 8
-	retryPause    = 20 * time.Millisecond
 )
 
 type request string
@@ -55,15 +54,6 @@ type slot struct {
 	acknowledgedSequence  int64
 }
 
-// result is what a slot, or all of them, saw in one round.
-type result struct {
-	latencies   []time.Duration
-	failures    int
-	lastFailure error
-	// duration lasts until the last answer, not until the last timeout.
-	duration time.Duration
-}
-
 // run works for a time with so many requests outstanding, spread evenly over the groups. It fails
 // if a read returned something else than what was written last.
 func (w *workload) run(kind request, outstanding int, duration time.Duration) (result, error) {
@@ -75,22 +65,7 @@ func (w *workload) run(kind request, outstanding int, duration time.Duration) (r
 		slots = append(slots, &slot{store: w.store, group: number % w.groups, key: key, value: value})
 	}
 	w.slots[w.valueBytes] = slots
-	each := make([]result, outstanding)
-	start := time.Now()
-	err := inParallel(outstanding, func(number int) (err error) {
-		each[number], err = slots[number].run(kind, start, duration)
-		return err
-	})
-	all := result{duration: duration}
-	for _, one := range each {
-		all.latencies = append(all.latencies, one.latencies...)
-		all.duration = max(all.duration, one.duration)
-		if one.failures > 0 {
-			all.failures += one.failures
-			all.lastFailure = one.lastFailure
-		}
-	}
-	return all, err
+	return runRound(outstanding, duration, func(number int) error { return slots[number].send(kind) })
 }
 
 func (w *workload) allSlots() []*slot {
@@ -111,32 +86,22 @@ func (w *workload) verify() error {
 	return nil
 }
 
-func (s *slot) run(kind request, start time.Time, duration time.Duration) (result, error) {
-	var seen result
-	read := map[request]func(int, string) (int64, []byte, error){get: s.store.get, list: s.store.list}[kind]
-	for began := time.Now(); began.Sub(start) < duration; began = time.Now() {
-		var failure error
-		if read != nil && s.acknowledged > 0 { // there must be something to read
-			version, value, err := read(s.group, s.key)
-			if failure = err; err == nil {
-				if wrong := s.check(version, value); wrong != nil {
-					return seen, fmt.Errorf("a read was not linearizable: %w", wrong)
-				}
-			}
-		} else {
-			failure = s.write(kind)
-		}
-		if failure == nil {
-			now := time.Now()
-			seen.latencies = append(seen.latencies, now.Sub(began))
-			seen.duration = now.Sub(start)
-		} else {
-			seen.failures++
-			seen.lastFailure = failure
-			time.Sleep(retryPause)
-		}
+func (s *slot) send(kind request) error {
+	if kind == put || kind == txn || s.acknowledged == 0 { // there must be something to read
+		return s.write(kind)
 	}
-	return seen, nil
+	read := s.store.get
+	if kind == list {
+		read = s.store.list
+	}
+	version, value, err := read(s.group, s.key)
+	if err != nil {
+		return err
+	}
+	if stale := s.check(version, value); stale != nil {
+		return fmt.Errorf("%w: a read was not linearizable: %w", errWrong, stale)
+	}
+	return nil
 }
 
 func (s *slot) write(kind request) error {
@@ -171,18 +136,4 @@ func (s *slot) check(version int64, value []byte) error {
 	}
 	return fmt.Errorf("group %d key %s: %d writes acknowledged and %d unknown, version %d with %d bytes",
 		s.group, s.key, s.acknowledged, s.unknown, version, len(value))
-}
-
-// line is what io.multiraft.bench.load.RoundResult reads.
-func (r result) line() string {
-	sorted := slices.Sorted(slices.Values(r.latencies))
-	line := fmt.Sprintf("%d %d %d", len(sorted), r.failures, r.duration)
-	for _, fraction := range []float64{0.5, 0.95, 0.99, 0.999} {
-		var latency time.Duration
-		if len(sorted) > 0 {
-			latency = sorted[int(fraction*float64(len(sorted)))]
-		}
-		line += fmt.Sprintf(" %d", latency)
-	}
-	return line
 }

@@ -43,7 +43,9 @@ public final class BenchCommand implements Callable<Integer> {
               + " outstanding), gets-1, gets-64, gets-512, lists-64, txns-1, txns-64, watches-64 (puts with"
               + " 2,000 idle watches), hundred-512, thousand-1024 (for multiraft only when named here),"
               + " cold-start (the first minute of new servers). Only when named here: large-store (500,000 keys),"
-              + " rollout (restarts with these keys), puts-8k, puts-128k, puts-1m, gets-128k (values of this size).")
+              + " rollout (restarts with these keys), puts-8k, puts-128k, puts-1m, gets-128k (values of this size),"
+              + " events-1, events-64 (puts until a watch has them), fan-out-1 (until 100 have), new-watches-64,"
+              + " renewals-1, renewals-64 (of leases), locks-1, locks-16.")
   private List<String> only = List.of();
 
   @Option(

@@ -138,7 +138,7 @@ final class Cluster implements AutoCloseable {
     if (sheet.watches() > 0) {
       command("watch 0");
     }
-    if (sheet.request() == Request.PUT || sheet.request() == Request.TXN) {
+    if (sheet.request().changesKeys()) {
       compact();
     }
     return round;

@@ -54,6 +54,14 @@ record Sheet(
           new Sheet("puts-128k", Request.PUT, 1, 16, 0, 128 << 10, ETCD_API),
           new Sheet("puts-1m", Request.PUT, 1, 8, 0, 1 << 20, ETCD_API),
           new Sheet("gets-128k", Request.GET, 1, 16, 0, 128 << 10, ETCD_API),
+          new Sheet("events-1", Request.EVENT, 1, 1, ETCD_API),
+          new Sheet("events-64", Request.EVENT, 1, 64, ETCD_API),
+          new Sheet("fan-out-1", Request.FAN_OUT, 1, 1, ETCD_API),
+          new Sheet("new-watches-64", Request.WATCH, 1, 64, ETCD_API),
+          new Sheet("renewals-1", Request.RENEW, 1, 1, ETCD_API),
+          new Sheet("renewals-64", Request.RENEW, 1, 64, ETCD_API),
+          new Sheet("locks-1", Request.LOCK, 1, 1, ETCD_API),
+          new Sheet("locks-16", Request.LOCK, 1, 16, ETCD_API),
           new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(LIBRARY, JRAFT)),
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
 
@@ -64,7 +72,7 @@ record Sheet(
   /** The sheets with these names; without any, those of a whole run. */
   static List<Sheet> chosen(List<String> names) {
     return names.isEmpty()
-        ? ALL.stream().filter(sheet -> !sheet.hasLargeValues()).map(Sheet::inWholeRun).toList()
+        ? ALL.stream().filter(Sheet::isPartOfWholeRun).map(Sheet::inWholeRun).toList()
         : ALL.stream().filter(sheet -> names.contains(sheet.name)).toList();
   }
 
@@ -78,6 +86,10 @@ record Sheet(
       quick.remove(MULTIRAFT);
     }
     return new Sheet(name, request, groups, outstanding, watches, valueBytes, quick);
+  }
+
+  private boolean isPartOfWholeRun() {
+    return !hasLargeValues() && EnumSet.range(Request.PUT, Request.TXN).contains(request);
   }
 
   private boolean hasLargeValues() {
@@ -102,6 +114,11 @@ record Sheet(
           case GET -> "gets";
           case LIST -> "lists of ten keys";
           case TXN -> "transactions";
+          case EVENT -> "puts with their event";
+          case FAN_OUT -> "puts with events for 100 watches";
+          case WATCH -> "new watches";
+          case RENEW -> "lease renewals";
+          case LOCK -> "turns with one lock";
         },
         groups,
         groups == 1 ? "group" : "groups",

@@ -7,8 +7,33 @@ public enum Request {
 
   /** Reads a value, linearizably. */
   GET,
-  /** Like a get, for a prefix of up to ten keys. Only through etcd's API. */
+
+  /** Like a get, for a prefix of up to ten keys. This and the following need etcd's API. */
   LIST,
-  /** Like a put, in a transaction that compares the key first. Only through etcd's API. */
-  TXN
+
+  /** Like a put, in a transaction that compares the key first. */
+  TXN,
+
+  /** A put, until a watch has its event. */
+  EVENT,
+
+  /** A put, until 100 watches have its event. */
+  FAN_OUT,
+
+  /** Opens a stream with a watch, and cancels it. */
+  WATCH,
+
+  /** Renews a lease, in a stream of its own. */
+  RENEW,
+
+  /** Takes and releases a lock that all clients share. */
+  LOCK;
+
+  /** Whether it adds to the history of keys. */
+  public boolean changesKeys() {
+    return switch (this) {
+      case PUT, TXN, EVENT, FAN_OUT, LOCK -> true;
+      case GET, LIST, WATCH, RENEW -> false;
+    };
+  }
 }

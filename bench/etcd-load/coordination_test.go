@@ -1,0 +1,19 @@
+package main
+
+import (
+	"errors"
+	"testing"
+	"time"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+)
+
+func TestAMissingEventEndsTheRound(t *testing.T) {
+	watch := make(chan clientv3.WatchResponse, 1)
+	watch <- clientv3.WatchResponse{} // only progress
+	close(watch)
+	_, err := runRound(1, time.Minute, func(int) error { return awaitRevision(watch, 2) })
+	if !errors.Is(err, errWrong) {
+		t.Errorf("got %v", err)
+	}
+}
