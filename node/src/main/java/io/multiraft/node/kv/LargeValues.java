@@ -20,12 +20,21 @@ final class LargeValues {
     return value.size() > MAX_WHOLE_BYTES;
   }
 
+  /** Returns a copy that shares nothing with the value: one array, or pieces if it is large. */
+  static ByteString copy(ByteString value) {
+    return isLarge(value) ? split(value) : copyWhole(value);
+  }
+
+  static ByteString copyWhole(ByteString bytes) {
+    return UnsafeByteOperations.unsafeWrap(bytes.toByteArray());
+  }
+
   /** Returns a copy that consists of small arrays. */
   static ByteString split(ByteString value) {
     List<ByteString> pieces = new ArrayList<>();
     for (int from = 0; from < value.size(); from += PIECE_BYTES) {
       ByteString piece = value.substring(from, Math.min(from + PIECE_BYTES, value.size()));
-      pieces.add(UnsafeByteOperations.unsafeWrap(piece.toByteArray()));
+      pieces.add(copyWhole(piece));
     }
     return ByteString.copyFrom(pieces); // joins them without copying
   }

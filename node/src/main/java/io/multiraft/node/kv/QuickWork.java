@@ -55,7 +55,7 @@ final class QuickWork {
       if (entry.payload().length > MAX_COMMAND_BYTES) {
         return false;
       }
-      onlyPuts &= KvCommand.isPut(entry.payload());
+      onlyPuts &= CommandCodec.isPut(entry.payload());
     }
     if (onlyPuts && batch.size() * store.largestVersionBytes() <= MAX_BATCH_BYTES) {
       return true;

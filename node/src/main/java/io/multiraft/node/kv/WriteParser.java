@@ -1,6 +1,5 @@
 package io.multiraft.node.kv;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
@@ -15,7 +14,6 @@ import java.nio.ByteBuffer;
  * pieces. What else the store keeps is copied, too, or it would keep the whole entry.
  */
 final class WriteParser {
-
   private WriteParser() {}
 
   static PutRequest parsePut(ByteBuffer body) throws InvalidProtocolBufferException {
@@ -40,10 +38,10 @@ final class WriteParser {
   }
 
   private static PutRequest detach(PutRequest put) {
-    ByteString value = put.getValue();
+
     return put.toBuilder()
-        .setKey(copy(put.getKey()))
-        .setValue(LargeValues.isLarge(value) ? LargeValues.split(value) : copy(value))
+        .setKey(LargeValues.copyWhole(put.getKey()))
+        .setValue(LargeValues.copy(put.getValue()))
         .build();
   }
 
@@ -60,9 +58,5 @@ final class WriteParser {
       case REQUEST_TXN -> op.toBuilder().setRequestTxn(detach(op.getRequestTxn())).build();
       case REQUEST_RANGE, REQUEST_DELETE_RANGE, REQUEST_NOT_SET -> op; // nothing of it is kept
     };
-  }
-
-  private static ByteString copy(ByteString bytes) {
-    return UnsafeByteOperations.unsafeWrap(bytes.toByteArray());
   }
 }

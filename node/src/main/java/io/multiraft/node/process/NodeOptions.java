@@ -54,7 +54,7 @@ final class NodeOptions {
             "--ordinal",
             "N",
             Integer.class,
-            "Instead of --node-id: the ordinal of a StatefulSet's pod. The id is one" + " higher.");
+            "Instead of --node-id: the ordinal of a StatefulSet's pod. The id is one higher.");
     name =
         options.optional(
             "--name", "NAME", String.class, "Name in logs and status; default node-<id>.");
