@@ -35,7 +35,7 @@ final class CallTracing implements ServerInterceptor {
         : List.of();
   }
 
-  private static boolean isSetUp() {
+  static boolean isSetUp() {
     try {
       return GlobalOpenTelemetry.isSet();
     } catch (NoSuchMethodError e) {

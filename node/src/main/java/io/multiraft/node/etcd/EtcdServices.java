@@ -49,7 +49,7 @@ record EtcdServices(
       ServerCallHandler<Q, R> next = handler;
       handler = (call, headers) -> check.interceptCall(call, headers, next);
     }
-    return new DirectMethod<>(method, requests, isShort, handler, observers);
+    return new DirectMethod<>(method, requests, isShort, handler, CallTracing.isSetUp(), observers);
   }
 
   <B extends ServerBuilder<B>> B addTo(B server) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 /**
  * Takes the most frequent calls of a connection from Netty's HTTP/2 decoder straight to their
  * service, because grpc-java's streams cost more than a get itself. They pass the same interceptors
- * as all others. A call is direct only if nothing about it is unusual: it has known headers, and
+ * as all others. A call is direct only if nothing about it is unusual: it has valid headers, and
  * one small, valid message that is read together with them. Every other frame goes to grpc-java.
  * Used on the connection's event loop.
  */

@@ -14,6 +14,8 @@ import java.util.function.Predicate;
  *
  * @param isShort whether the handler takes only microseconds to start a request
  * @param handler the service behind all its interceptors
+ * @param isTraced tracing may read any header; all else reads only {@link CallHeaders} and {@link
+ *     ForwardHeaders}
  * @param observers are told when each call starts and ends
  */
 public record DirectMethod<Q, R extends MessageLite>(
@@ -21,4 +23,5 @@ public record DirectMethod<Q, R extends MessageLite>(
     Parser<Q> requests,
     Predicate<Q> isShort,
     ServerCallHandler<Q, R> handler,
+    boolean isTraced,
     List<ServerStreamTracer.Factory> observers) {}

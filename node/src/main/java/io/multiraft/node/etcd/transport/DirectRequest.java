@@ -25,7 +25,7 @@ record DirectRequest(
   /** Method, path, authority and content type. */
   private static final int REQUIRED_HEADERS = 4;
 
-  /** What clients send, and no service reads. */
+  /** What most clients send, and no service reads. */
   private static final List<AsciiString> IGNORED =
       List.of(
           Http2Headers.PseudoHeaderName.SCHEME.value(),
@@ -56,7 +56,12 @@ record DirectRequest(
 
   private static final AsciiString USER = AsciiString.cached(ForwardHeaders.CERTIFIED_USER.name());
 
-  /** Returns empty if any header is unknown, repeated or unusual. */
+  /** These change what grpc-java does with a call. */
+  private static final List<AsciiString> FOR_GRPC =
+      List.of(
+          AsciiString.cached("grpc-encoding"), HttpHeaderNames.HOST, HttpHeaderNames.CONNECTION);
+
+  /** Returns empty if a header that matters is repeated or unusual. */
   static Optional<DirectRequest> of(DirectMethod<?, ?> method, Http2Headers headers) {
     CharSequence timeout = headers.get(TIMEOUT);
     long timeoutNanos = timeout == null ? 0 : nanos(timeout);
@@ -75,10 +80,36 @@ record DirectRequest(
     if (understood < headers.size()) {
       understood += copy(FROM_NODES, headers, metadata) + copyUser(headers, metadata);
     }
-    return understood == headers.size() && isPrintable(headers.authority())
+    boolean isUsual =
+        understood == headers.size() || (!method.isTraced() && mayIgnoreRest(headers, metadata));
+    return isUsual && isPrintable(headers.authority())
         ? Optional.of(
             new DirectRequest(method, headers.authority().toString(), metadata, timeoutNanos))
         : Optional.empty();
+  }
+
+  /** Whether nobody reads the other headers, such as those of proxies. They cannot be listed. */
+  private static boolean mayIgnoreRest(Http2Headers headers, Metadata copied) {
+    for (int i = 0; i < FOR_GRPC.size(); i++) {
+      if (headers.get(FOR_GRPC.get(i)) != null) {
+        return false;
+      }
+    }
+    return headers.getAll(TIMEOUT).size() <= 1
+        && headers.get(USER) == null
+        && areCopied(METADATA, headers, copied)
+        && areCopied(FROM_NODES, headers, copied);
+  }
+
+  private static boolean areCopied(List<Known> known, Http2Headers headers, Metadata copied) {
+    for (int i = 0; i < known.size(); i++) {
+      Known header = known.get(i);
+      if (headers.get(header.name()) != null
+          && (!copied.containsKey(header.key()) || headers.getAll(header.name()).size() > 1)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns how many headers were copied. */

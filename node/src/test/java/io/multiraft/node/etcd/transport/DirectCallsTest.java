@@ -47,9 +47,11 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -216,6 +218,7 @@ class DirectCallsTest {
                 PutRequest.parser(),
                 put -> !put.getPrevKv(),
                 this::serve,
+                false,
                 List.of(observer)));
     Channel port =
         new ServerBootstrap()
@@ -252,7 +255,7 @@ class DirectCallsTest {
   }
 
   private Served start(int streamId, Http2Headers headers, boolean direct) throws Exception {
-    client.call(streamId, direct ? headers : headers.add("unknown", "header"), MESSAGE);
+    client.call(streamId, direct ? headers : headers.add("grpc-encoding", "identity"), MESSAGE);
     Served served = started.take();
     assertThat(served.isDirect()).as("direct").isEqualTo(direct);
     return served;
@@ -317,6 +320,41 @@ class DirectCallsTest {
     trailers.put(ForwardHeaders.NOT_HERE, "1");
     served.call.close(Status.NOT_FOUND, trailers);
     assertThat(client.response(1).trailers().get("multiraft-not-here")).hasToString("1");
+  }
+
+  @Test
+  void headersOfProxiesAndTracingAreIgnored() throws Exception {
+    Http2Headers headers =
+        put()
+            .add("x-forwarded-for", "a")
+            .add("x-forwarded-for", "b")
+            .add("traceparent", "00-1-2-01")
+            .add("token", "t")
+            .add("grpc-timeout", "1H");
+    Served served = start(1, headers, true);
+    assertThat(served.headers.get(CallHeaders.TOKEN)).isEqualTo("t");
+    assertThat(served.deadline).isNotNull();
+    assertAnswered(1, served, response(10));
+  }
+
+  private static List<String> headersOfServices() throws IllegalAccessException {
+    List<String> names = new ArrayList<>();
+    for (Class<?> keys : List.of(CallHeaders.class, ForwardHeaders.class)) {
+      for (Field field : keys.getFields()) {
+        if (field.get(null) instanceof Metadata.Key<?> key) {
+          names.add(key.name());
+        }
+      }
+    }
+    names.remove(ForwardHeaders.NOT_HERE.name()); // a trailer
+    return names;
+  }
+
+  @ParameterizedTest
+  @MethodSource("headersOfServices")
+  void headerOfAServiceIsNeverIgnored(String name) throws Exception {
+    client.call(1, put().add("x-request-id", "1").add(name, "YQ"), MESSAGE);
+    assertThat(started.take().headers.keys()).contains(name);
   }
 
   /** The middle ones are the last that fits into a frame, and the first that does not. */
@@ -387,7 +425,11 @@ class DirectCallsTest {
 
   private static Stream<Named<Sender>> unusualCalls() {
     return Stream.of(
-        with("traceparent", "00-1-2-01"),
+        with("host", "node:2379"),
+        with("multiraft-client", "größe"),
+        named(
+            "two timeouts",
+            to -> to.call(1, put().add("grpc-timeout", "1H").add("grpc-timeout", "2H"), MESSAGE)),
         with("grpc-encoding", "identity"),
         with("multiraft-user-bin", "YQ,Yg"),
         with("content-type", "application/grpc+proto"),
