@@ -51,8 +51,6 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   /** Incremented when {@link StateHash} or the result of a command changes. */
   private static final int COMPARISON_FORMAT = 4;
 
-  private static final int MAX_QUICKLY_NOTIFIED = 64;
-
   private final int groupId;
   private final LeaseHolders leaseHolders;
   private final LongSupplier nanoClock;
@@ -361,7 +359,7 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   public boolean isQuick(List<CommittedEntry> batch) {
     return !store.hasVersionsToFree()
         && !sweeper.isBusy()
-        && listeners.size() <= MAX_QUICKLY_NOTIFIED
+        && listeners.expectsFewToWake()
         && QuickWork.isQuick(store, batch);
   }
 

@@ -31,6 +31,11 @@ public final class StoreListeners {
   /** Of a key. An event loop may wait for the monitor, so comparisons must be short. */
   private static final int MAX_INDEXED_BYTES = 256;
 
+  static final int FEW_TO_WAKE = 64;
+
+  /** Bounds the time that a write takes if it wakes all of them unexpectedly. */
+  static final int MAX_IDLE_LISTENERS = 4_096;
+
   /** The keys that concern a listener, at first none, and how far it has read their changes. */
   public final class Subscription implements AutoCloseable {
     private final Listener listener;
@@ -159,6 +164,9 @@ public final class StoreListeners {
   /** Where the current search will end; between searches, the same as the above. */
   private long searchEndRevision;
 
+  /** By the latest changes. Writer only. */
+  private int woken;
+
   private volatile boolean closed;
 
   StoreListeners(long revision) {
@@ -195,7 +203,13 @@ public final class StoreListeners {
     synchronized (this) {
       searchedRevision = newest;
     }
+    woken = search.found.size();
     search.found.forEach(Listener::advanced);
+  }
+
+  /** Whether the next changes will wake few listeners, judged by the latest ones. Writer only. */
+  boolean expectsFewToWake() {
+    return all.size() <= (woken <= FEW_TO_WAKE ? MAX_IDLE_LISTENERS : FEW_TO_WAKE);
   }
 
   /** Tells all listeners that the state was replaced by that of this revision. */

@@ -57,6 +57,34 @@ class StoreListenersTest {
     assertThat(woken).hasSize(230);
   }
 
+  @Test
+  void idleListenersAreNotExpectedToWakeUpToALimit() {
+    subscribe("idle/", StoreListeners.MAX_IDLE_LISTENERS);
+    listeners.changed(store);
+    assertThat(listeners.expectsFewToWake()).isTrue();
+    subscribe("idle/");
+    assertThat(listeners.expectsFewToWake()).isFalse();
+  }
+
+  @Test
+  void manyAreExpectedToWakeAgainUntilAWritePassesThem() {
+    subscribe("data/", StoreListeners.FEW_TO_WAKE + 1);
+    listeners.changed(store);
+    assertThat(listeners.expectsFewToWake()).isFalse();
+    store.put(PutRequest.newBuilder().setKey(copyFromUtf8("other")).build());
+    store.publish();
+    listeners.changed(store);
+    assertThat(listeners.expectsFewToWake()).isTrue();
+  }
+
+  @Test
+  void listenersThatHaveLeftAreNotExpectedToWake() {
+    List<Subscription> many = subscribe("data/", StoreListeners.FEW_TO_WAKE + 1);
+    listeners.changed(store);
+    many.get(0).close();
+    assertThat(listeners.expectsFewToWake()).isTrue();
+  }
+
   /** The search has passed their key before most of them add another one. */
   @Test
   void keysAddedDuringTheSearchHideNoChange() {
