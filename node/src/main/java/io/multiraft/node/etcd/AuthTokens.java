@@ -5,8 +5,9 @@ import io.multiraft.node.kv.AuthState;
 import io.multiraft.node.kv.AuthUser;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
+import java.security.InvalidKeyException;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
@@ -27,6 +28,9 @@ final class AuthTokens {
 
   /** Longer ones are not looked at. */
   private static final int MAX_LENGTH = 8 << 10;
+
+  /** Finding the algorithm takes longer than signing a token. */
+  private static final ThreadLocal<Mac> MAC = ThreadLocal.withInitial(AuthTokens::newMac);
 
   private AuthTokens() {}
 
@@ -80,11 +84,19 @@ final class AuthTokens {
 
   /** Returns the HMAC of some bytes. The key must not be empty. */
   static byte[] sign(ByteString key, byte[] content) {
+    Mac mac = MAC.get();
     try {
-      Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key.toByteArray(), ALGORITHM));
-      return mac.doFinal(content);
-    } catch (GeneralSecurityException e) {
+    } catch (InvalidKeyException e) {
+      throw new IllegalStateException(e); // HMAC takes keys of any length
+    }
+    return mac.doFinal(content);
+  }
+
+  private static Mac newMac() {
+    try {
+      return Mac.getInstance(ALGORITHM);
+    } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e); // every Java has the algorithm
     }
   }

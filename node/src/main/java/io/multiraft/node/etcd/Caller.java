@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * Who makes a call, in groups that have authentication enabled. Which user that is gets found out
@@ -35,9 +34,9 @@ import java.util.function.Supplier;
 record Caller(
     Optional<String> token,
     long startSeconds,
-    Supplier<Optional<String>> certifiedUser,
+    Optional<String> certifiedUser,
     Optional<ClientId> client) {
-  static final Caller UNKNOWN = new Caller(Optional.empty(), 0, Optional::empty, Optional.empty());
+  static final Caller UNKNOWN = new Caller(Optional.empty(), 0, Optional.empty(), Optional.empty());
 
   Caller {
     Objects.requireNonNull(token, "token");
@@ -50,13 +49,13 @@ record Caller(
     Optional<String> token = Optional.ofNullable(headers.get(CallHeaders.TOKEN));
     long now = AuthTokens.nowSeconds();
     if (!(origin.identity() instanceof Identity.Node)) {
-      return new Caller(token, now, origin::certifiedUser, CallForwarder.clientOf(origin));
+      return new Caller(token, now, origin.certifiedUser(), CallForwarder.clientOf(origin));
     }
     byte[] forwarded = headers.get(ForwardHeaders.CERTIFIED_USER);
     return new Caller(
         token,
         now,
-        () -> Optional.ofNullable(forwarded).map(name -> new String(name, StandardCharsets.UTF_8)),
+        Optional.ofNullable(forwarded).map(name -> new String(name, StandardCharsets.UTF_8)),
         Optional.ofNullable(headers.get(ForwardHeaders.CLIENT)).map(ClientId::parse));
   }
 
@@ -117,7 +116,7 @@ record Caller(
 
   Optional<String> user(AuthState auth) throws KvException {
     if (token.isEmpty()) {
-      return certifiedUser.get().filter(name -> auth.user(name).isPresent());
+      return certifiedUser.filter(name -> auth.user(name).isPresent());
     }
     Optional<String> user = AuthTokens.verify(auth, token.get(), startSeconds);
     if (user.isEmpty()) {

@@ -71,7 +71,7 @@ class CallerTest {
     assertThat(write(users.logIn("ann"))).as("ann is not known here").isEqualTo(3);
 
     group.lag();
-    Caller certified = new Caller(Optional.empty(), 0, () -> Optional.of("ann"), Optional.empty());
+    Caller certified = new Caller(Optional.empty(), 0, Optional.of("ann"), Optional.empty());
     assertThat(write(certified)).isEqualTo(4);
   }
 
@@ -81,7 +81,7 @@ class CallerTest {
     int before = group.appends;
     assertThatThrownBy(() -> write(Caller.UNKNOWN)).hasMessageContaining("user name is empty");
     assertThat(group.appends).isEqualTo(before + 1);
-    Caller forged = new Caller(Optional.of("forged"), 0, Optional::empty, Optional.empty());
+    Caller forged = new Caller(Optional.of("forged"), 0, Optional.empty(), Optional.empty());
     assertThatThrownBy(() -> write(forged)).hasMessageContaining("invalid auth token");
     assertThat(group.appends).isEqualTo(before + 1);
   }
@@ -93,7 +93,7 @@ class CallerTest {
     Caller root = users.logIn("root", 0);
     assertThat(write(root)).isEqualTo(2);
     Caller later =
-        new Caller(root.token(), AuthTokens.nowSeconds(), Optional::empty, Optional.empty());
+        new Caller(root.token(), AuthTokens.nowSeconds(), Optional.empty(), Optional.empty());
     assertThatThrownBy(() -> write(later)).hasMessageContaining("invalid auth token");
   }
 
@@ -102,7 +102,7 @@ class CallerTest {
     ClientList list = ClientList.of("uid-7", "1", clients);
     group.append(new KvCommand.SetClients(list).encode()).join();
     return new Caller(
-        Optional.empty(), 0, Optional::empty, Optional.of(new ClientId("billing", "any")));
+        Optional.empty(), 0, Optional.empty(), Optional.of(new ClientId("billing", "any")));
   }
 
   /** A program that goes on trying would otherwise fill the log of all groups. */

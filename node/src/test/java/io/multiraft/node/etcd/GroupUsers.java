@@ -71,6 +71,6 @@ record GroupUsers(InMemoryGroup group) {
   Caller logIn(String user, long seconds) {
     AuthState auth = group.store.auth();
     String token = AuthTokens.issue(auth, auth.user(user).orElseThrow(), seconds);
-    return new Caller(Optional.of(token), seconds, Optional::empty, Optional.empty());
+    return new Caller(Optional.of(token), seconds, Optional.empty(), Optional.empty());
   }
 }

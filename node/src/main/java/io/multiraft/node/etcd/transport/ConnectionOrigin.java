@@ -21,19 +21,38 @@ import javax.net.ssl.SSLSession;
  * @param boundGroup {@code <group>.<namespace>} if a PROXY header selected a group
  * @param serverName the TLS host name (SNI); also selects a group if it names one
  * @param tlsSession the TLS session with the client's certificate
+ * @param certifiedUser the user whom that certificate names
  */
 public record ConnectionOrigin(
     SocketAddress remoteAddress,
     Identity identity,
     Optional<String> boundGroup,
     Optional<String> serverName,
-    Optional<SSLSession> tlsSession) {
+    Optional<SSLSession> tlsSession,
+    Optional<String> certifiedUser) {
   public ConnectionOrigin {
     Objects.requireNonNull(remoteAddress, "remoteAddress");
     Objects.requireNonNull(identity, "identity");
     Objects.requireNonNull(boundGroup, "boundGroup");
     Objects.requireNonNull(serverName, "serverName");
     Objects.requireNonNull(tlsSession, "tlsSession");
+    Objects.requireNonNull(certifiedUser, "certifiedUser");
+  }
+
+  /** Reads the user from the certificate, once for all calls. */
+  public ConnectionOrigin(
+      SocketAddress remoteAddress,
+      Identity identity,
+      Optional<String> boundGroup,
+      Optional<String> serverName,
+      Optional<SSLSession> tlsSession) {
+    this(
+        remoteAddress,
+        identity,
+        boundGroup,
+        serverName,
+        tlsSession,
+        tlsSession.flatMap(session -> userOf(session, identity)));
   }
 
   /** Returns what the port knows about this connection. */
@@ -56,11 +75,11 @@ public record ConnectionOrigin(
    * group or client in the certificate's role, it names no user: whoever may have such certificates
    * issued would otherwise be any user, and clients of a group may share one.
    */
-  public Optional<String> certifiedUser() {
-    return commonName().filter(name -> !Optional.of(name).equals(nameInRole()));
+  private static Optional<String> userOf(SSLSession session, Identity identity) {
+    return commonName(session).filter(name -> !Optional.of(name).equals(nameInRole(identity)));
   }
 
-  private Optional<String> nameInRole() {
+  private static Optional<String> nameInRole(Identity identity) {
     if (identity instanceof Identity.GroupClient client) {
       return Optional.of(client.name());
     }
@@ -69,10 +88,9 @@ public record ConnectionOrigin(
         : Optional.empty();
   }
 
-  private Optional<String> commonName() {
+  private static Optional<String> commonName(SSLSession session) {
     try {
-      if (tlsSession.isEmpty()
-          || !(tlsSession.get().getPeerCertificates()[0] instanceof X509Certificate certificate)) {
+      if (!(session.getPeerCertificates()[0] instanceof X509Certificate certificate)) {
         return Optional.empty();
       }
       return new LdapName(certificate.getSubjectX500Principal().getName())
