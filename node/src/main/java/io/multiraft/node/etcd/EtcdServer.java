@@ -11,11 +11,7 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -57,12 +53,10 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -187,7 +181,7 @@ public final class EtcdServer implements AutoCloseable {
             .withChildOption(ChannelOption.SO_KEEPALIVE, null)
             // keeps the port's allocator: with two kinds of buffers, Java compiles slower code
             .withChildOption(ChannelOption.ALLOCATOR, null)
-            .callExecutor(new CallExecutors((call, headers) -> call.getAttributes()))
+            .callExecutor(CallExecutors.FOR_GRPC)
             .addTransportFilter(connectionRegistry)
             .addStreamTracerFactory(IncompleteRequests.TRACER_FACTORY)
             .maxInboundMessageSize(MAX_REQUEST_BYTES)
@@ -205,7 +199,7 @@ public final class EtcdServer implements AutoCloseable {
         services
             .addTo(InProcessServerBuilder.forName(address.id()))
             .intercept(LocalConnection.INTERCEPTOR)
-            .callExecutor(new CallExecutors((call, headers) -> LocalConnection.attributes(headers)))
+            .callExecutor(CallExecutors.FOR_LOCAL)
             .build();
     localChannel = InProcessChannelBuilder.forName(address.id()).directExecutor().build();
     LeaseExpirer expirer =
@@ -238,23 +232,6 @@ public final class EtcdServer implements AutoCloseable {
             LeaseGrpc.getLeaseTimeToLiveMethod(),
             LeaseTimeToLiveRequest.parser(),
             leases::leaseTimeToLive));
-  }
-
-  /**
-   * Chooses the thread that starts a call of grpc-java. Puts and gets start on the connection's
-   * event loop, since they only validate and ask the group, which costs less than switching to a
-   * worker. All other calls start on the workers.
-   *
-   * @param connection returns the attributes of a call's connection
-   */
-  private record CallExecutors(BiFunction<ServerCall<?, ?>, Metadata, Attributes> connection)
-      implements ServerCallExecutorSupplier {
-    @Override
-    public <Q, R> Executor getExecutor(ServerCall<Q, R> call, Metadata headers) {
-      MethodDescriptor<Q, R> method = call.getMethodDescriptor();
-      boolean isShort = method == KVGrpc.getPutMethod() || method == KVGrpc.getRangeMethod();
-      return isShort ? null : connection.apply(call, headers).get(ConnectionRegistry.EXECUTOR);
-    }
   }
 
   /** Starts a server that forwards no calls and has no metrics. */

@@ -50,9 +50,7 @@ final class KeepAliveQueue {
       if (retired) {
         return false;
       }
-      if (waiting.size() == MAX_WAITING) {
-        removeCompleted();
-      }
+
       full = waiting.size() == MAX_WAITING;
       if (!full) {
         waiting.add(new Renewal(leaseId, ttlSeconds));
@@ -72,14 +70,15 @@ final class KeepAliveQueue {
    * that a renewal precedes its lease's expiry in the log even if applying is slow.
    */
   void flush() {
+    removeCompleted();
     int proposed;
     do {
       proposed = proposeNext(MAX_PENDING_COMMANDS);
     } while (proposed == MAX_LEASES);
   }
 
-  /** Called with the lock held. */
-  private void removeCompleted() {
+  /** Too slow to be done for each renewal, since these arrive on event loops. */
+  private synchronized void removeCompleted() {
     waiting.removeIf(renewal -> renewal.ttlSeconds.isDone());
   }
 

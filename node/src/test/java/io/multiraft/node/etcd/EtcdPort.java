@@ -1,5 +1,6 @@
 package io.multiraft.node.etcd;
 
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.multiraft.node.GroupStatus;
 import io.multiraft.node.etcd.forward.CallForwarder;
 import io.multiraft.node.etcd.forward.NodeAddresses;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class EtcdPort implements AutoCloseable {
   static final long PROGRESS_MILLIS = 1_000;
+  static final int WORKERS = 2;
 
   /** For a node without peers. */
   public static final CallForwarder NO_OTHER_NODES =
@@ -48,6 +50,18 @@ public final class EtcdPort implements AutoCloseable {
 
   public EtcdPort(Optional<String> boundGroup, long requestTimeoutMillis, InMemoryGroup... groups)
       throws Exception {
+    this(boundGroup, requestTimeoutMillis, NodeAddresses.NONE, groups);
+  }
+
+  /**
+   * @param nodes get the calls for other groups
+   */
+  EtcdPort(
+      Optional<String> boundGroup,
+      long requestTimeoutMillis,
+      NodeAddresses nodes,
+      InMemoryGroup... groups)
+      throws Exception {
     this.groups = new CopyOnWriteArrayList<>(groups);
     server =
         EtcdServer.start(
@@ -58,9 +72,11 @@ public final class EtcdPort implements AutoCloseable {
             new EtcdServerConfig(
                 "default",
                 new EtcdTimeouts(requestTimeoutMillis, ELECTION_TIMEOUT_MILLIS, PROGRESS_MILLIS),
-                2,
+                WORKERS,
                 Optional.empty(),
                 false),
+            nodes,
+            new CompositeMeterRegistry(),
             fatal -> {});
     listener =
         new ServerBootstrap()

@@ -30,10 +30,17 @@ class KeepAliveQueueTest {
     return ttl;
   }
 
+  private void proposeMostCommands() {
+    for (int i = 0; i < KeepAliveQueue.MAX_PENDING_COMMANDS; i++) {
+      renew(i);
+      queue.flush();
+    }
+  }
+
   @Test
   void refusesRenewalsBeyondLimit() {
     group.silent = true;
-    renew(1); // already proposed, so no longer in the queue
+    proposeMostCommands();
     CompletableFuture<Long> first = renew(0);
     CompletableFuture<Long> last = null;
     for (int i = 1; i < KeepAliveQueue.MAX_WAITING; i++) {
@@ -46,9 +53,11 @@ class KeepAliveQueueTest {
         .hasCauseInstanceOf(RaftException.class)
         .hasMessageContaining("too many leases");
     first.cancel(false);
+    queue.flush();
     assertThat(renew(1)).as("there is room for one again").isNotDone();
     group.silent = false;
-    group.unanswered.get(0).completeExceptionally(new AssertionError("a test"));
+    group.unanswered.forEach(
+        command -> command.completeExceptionally(new AssertionError("a test")));
     assertThat(last).as("all others have their turn").isCompletedWithValue(0L);
   }
 
@@ -71,10 +80,7 @@ class KeepAliveQueueTest {
   @Test
   void limitsPendingCommands() {
     group.stalled = true;
-    for (int i = 0; i < KeepAliveQueue.MAX_PENDING_COMMANDS; i++) {
-      renew(i);
-      queue.flush();
-    }
+    proposeMostCommands();
     CompletableFuture<Long> last = renew(1);
     queue.flush();
     assertThat(group.appends).isEqualTo(KeepAliveQueue.MAX_PENDING_COMMANDS);

@@ -136,6 +136,8 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
         new ResponseExecutor(
             client.getAttributes().get(ConnectionRegistry.EXECUTOR), this::reserve);
     CallOptions options = responses.addTo(CallOptions.DEFAULT.withDeadline(deadline));
+    boolean owesRequest = nodeIsFull;
+    nodeIsFull = false; // else a new message could overtake the replayed ones
     Context caller = Context.ROOT.attach(); // onCancel cancels it with the client's call
     try {
       ClientCall<Q, R> call =
@@ -152,6 +154,9 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       call.request(1);
     } finally {
       Context.ROOT.detach(caller);
+    }
+    if (owesRequest) {
+      requestFromClient();
     }
   }
 
@@ -185,6 +190,11 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     if (node != null) {
       node.sendMessage(message);
     }
+    requestFromClient();
+  }
+
+  /** On its event loop, the client's next message may arrive before this returns. */
+  private void requestFromClient() {
     if (node != null && node.isReady()) {
       client.request(1);
     } else {
