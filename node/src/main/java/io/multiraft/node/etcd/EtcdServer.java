@@ -88,15 +88,6 @@ public final class EtcdServer implements AutoCloseable {
 
   private static final int WORKERS_END_MILLIS = 2_000;
 
-  /**
-   * Limits clients that start calls only to cancel them, which costs the server more than the
-   * client. A client may still cancel all calls of a connection at once.
-   */
-  private static final int MAX_CANCELLED_CALLS_PER_WINDOW =
-      (int) (RequestMemoryLimit.MAX_BYTES / RequestMemoryLimit.CALL_BYTES) + 10_000;
-
-  private static final int CANCELLED_CALLS_WINDOW_SECONDS = 10;
-
   private final LocalAddress address = new LocalAddress("etcd-" + COUNTER.incrementAndGet());
   private final ReadBudget readBudget = ReadBudget.forHeap();
   private final ConnectionRegistry connectionRegistry;
@@ -187,7 +178,7 @@ public final class EtcdServer implements AutoCloseable {
             .maxInboundMessageSize(MAX_REQUEST_BYTES)
             .maxConcurrentCallsPerConnection(StreamLimit.MAX_SHORT_CALLS)
             .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-            .maxRstFramesPerWindow(MAX_CANCELLED_CALLS_PER_WINDOW, CANCELLED_CALLS_WINDOW_SECONDS)
+
             // as etcd; some clients send pings without running calls
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)

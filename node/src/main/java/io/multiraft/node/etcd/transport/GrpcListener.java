@@ -58,7 +58,7 @@ public final class GrpcListener extends AbstractServerChannel {
         .execute(
             () -> {
               if (connection.pipeline().context(early) != null) { // null if closed
-                limit(connection.pipeline().get(Http2ConnectionHandler.class));
+                limit(connection.pipeline().context(Http2ConnectionHandler.class));
                 installed.run();
                 connection.pipeline().remove(early);
                 connection.config().setAutoRead(true);
@@ -66,11 +66,13 @@ public final class GrpcListener extends AbstractServerChannel {
             });
   }
 
-  /** Bounds what a client can make the server keep by not reading. */
-  private static void limit(Http2ConnectionHandler http2) {
-    if (http2 != null) { // null if closed
+  /** Bounds what a client can make the server keep by not reading, or do by resetting calls. */
+  private static void limit(ChannelHandlerContext grpc) {
+    if (grpc != null) { // null if closed
+      Http2ConnectionHandler http2 = (Http2ConnectionHandler) grpc.handler();
       http2.connection().remote().maxActiveStreams(StreamLimit.MAX_UNCONFIRMED_STREAMS);
       ImmediateResets.install(http2);
+      ResetLimit.install(http2, grpc);
     }
   }
 

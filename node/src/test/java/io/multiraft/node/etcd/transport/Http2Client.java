@@ -61,6 +61,11 @@ public final class Http2Client implements AutoCloseable {
     socket.setTcpNoDelay(true);
     in = new DataInputStream(socket.getInputStream());
     out.writeBytes(Http2CodecUtil.connectionPrefaceBuf());
+    exchangeSettings();
+  }
+
+  /** Like {@link #ping}, of which the server allows only a few. */
+  void exchangeSettings() throws IOException {
     frame(Http2FrameTypes.SETTINGS, 0, 0, new byte[0]).flush();
     awaitAcknowledged(Http2FrameTypes.SETTINGS);
   }
