@@ -2,7 +2,6 @@ package io.multiraft.node.etcd;
 
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
-import io.etcd.jetcd.api.WatchGrpc;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -29,10 +28,7 @@ record CallExecutors(
   static final CallExecutors FOR_GRPC =
       new CallExecutors(
           Set.of(
-              KVGrpc.getPutMethod(),
-              KVGrpc.getRangeMethod(),
-              LeaseGrpc.getLeaseKeepAliveMethod(),
-              WatchGrpc.getWatchMethod()),
+              KVGrpc.getPutMethod(), KVGrpc.getRangeMethod(), LeaseGrpc.getLeaseKeepAliveMethod()),
           (call, headers) -> call.getAttributes());
 
   /**

@@ -9,6 +9,7 @@ import io.multiraft.node.etcd.transport.GrpcStatus;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongFunction;
 
 /**
@@ -17,6 +18,13 @@ import java.util.function.LongFunction;
  */
 final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private static final int MAX_PENDING = 256;
+
+  /**
+   * Shared, since cancelling would take several stack traces for each renewal, on an event loop.
+   */
+  @SuppressWarnings("StaticAssignmentOfThrowable")
+  private static final CompletionException ENDED =
+      new CompletionException("the stream has ended", null);
 
   private final GroupEndpoint group;
   private final ServerCallStreamObserver<LeaseKeepAliveResponse> client;
@@ -31,8 +39,8 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   private boolean ended;
 
   /**
-   * @param renew renews a lease by its id and returns its time to live, or times out; the future is
-   *     cancelled when the stream ends
+   * @param renew renews a lease by its id and returns its time to live, or times out; the future
+   *     fails when the stream ends
    * @param leaders forgets the stream when it ends
    */
   KeepAliveStream(
@@ -95,8 +103,9 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
   /** Requests as many renewals as were answered, if the client has read the responses. */
   private synchronized void requestMore() {
     if (answered > 0 && client.isReady()) {
-      client.request(answered);
-      answered = 0;
+      int count = answered;
+      answered = 0; // first: on the event loop, waiting renewals arrive during the request
+      client.request(count);
     }
   }
 
@@ -109,7 +118,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
     }
     ended = true;
     leaders.remove(this);
-    pending.forEach(renewal -> renewal.cancel(false));
+    pending.forEach(renewal -> renewal.completeExceptionally(ENDED));
     pending.clear();
     if (status != null && status.isOk()) {
       client.onCompleted();

@@ -41,7 +41,7 @@ class KeepAliveStreamTest {
     waiting.onNext(LeaseKeepAliveRequest.newBuilder().setID(1).build());
     assertThat(ttl).isNotDone();
     client.cancel();
-    assertThat(ttl).as("its place is free").isCancelled();
+    assertThat(ttl).as("its place is free").isCompletedExceptionally();
   }
 
   /**

@@ -26,11 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Streams receive their requests on the event loop, where asking for one may deliver it at once.
- */
+/** Renewals are received on the event loop, where asking for one may deliver it at once. */
 @Timeout(60)
-class StreamsOnTheLoopTest {
+class RenewalsOnTheLoopTest {
   private static final Optional<String> GROUP = Optional.of("team-a.default");
 
   /** Several times what a stream takes at a time. */
@@ -127,15 +125,14 @@ class StreamsOnTheLoopTest {
                 600_000,
                 NodeAddresses.of(List.of("127.0.0.1:" + member.port())),
                 new InMemoryGroup(8, "team-b"))) {
-      await("the member is found: on a busy machine, the first search may time out")
-          .atMost(60, TimeUnit.SECONDS)
-          .ignoreExceptions()
-          .until(
-              () ->
-                  ClusterGrpc.newBlockingStub(connect(other))
-                      .memberList(MemberListRequest.getDefaultInstance())
-                      .hasHeader());
-      assertThat(renewAll(other).get()).isEqualTo(LEASES);
+      // The first renewal waits for the search, which may time out on a busy machine.
+      List<Long> answered =
+          await("the member is found")
+              .atMost(60, TimeUnit.SECONDS)
+              .ignoreExceptionsMatching(
+                  e -> Status.fromThrowable(e).getCode() == Status.Code.UNAVAILABLE)
+              .until(() -> renewAll(other).get(), any -> true);
+      assertThat(answered).isEqualTo(LEASES);
     }
   }
 }
