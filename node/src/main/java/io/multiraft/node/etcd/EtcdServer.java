@@ -178,7 +178,6 @@ public final class EtcdServer implements AutoCloseable {
             .maxInboundMessageSize(MAX_REQUEST_BYTES)
             .maxConcurrentCallsPerConnection(StreamLimit.MAX_SHORT_CALLS)
             .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-
             // as etcd; some clients send pings without running calls
             .permitKeepAliveTime(5, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)

@@ -50,7 +50,6 @@ final class KeepAliveQueue {
       if (retired) {
         return false;
       }
-
       full = waiting.size() == MAX_WAITING;
       if (!full) {
         waiting.add(new Renewal(leaseId, ttlSeconds));

@@ -38,7 +38,6 @@ final class WriteParser {
   }
 
   private static PutRequest detach(PutRequest put) {
-
     return put.toBuilder()
         .setKey(LargeValues.copyWhole(put.getKey()))
         .setValue(LargeValues.copy(put.getValue()))
