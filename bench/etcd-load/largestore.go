@@ -24,6 +24,7 @@ const (
 	keysPerTxn      = 100
 	keysPerPage     = 500
 	pages           = 40
+	queuedKeys      = 100
 	resumedWatches  = 500
 	txnsAtOnce      = 8
 	requestsAtOnce  = 64
@@ -96,7 +97,7 @@ func (s *largeStore) steps() []step {
 		{"compact", compact},
 		{"list 40 pages of 500 keys", s.listPages},
 		{"12 clients get the key that changed last", func(ctx context.Context) error {
-			return inParallel(readersAtOnce, func(int) error { return s.getNewest(ctx) })
+			return inParallel(readersAtOnce, func(int) error { return s.expectOnly(ctx, clientv3.WithLastRev(), storeKey(0)) })
 		}},
 		{"save a snapshot", s.saveSnapshot},
 		{"watch 5,000 keys, and put each 20 times", s.putWatched},
@@ -104,6 +105,7 @@ func (s *largeStore) steps() []step {
 		{"renew these leases", s.renewLeases},
 		{"grant 20,000 leases of 2 s, until they have expired", s.expireLeases},
 		{"delete all keys, a tenth at a time", s.deleteAll},
+		{"pass 100 keys through a queue behind the deleted ones", s.useQueue},
 		{"compact again", compact},
 	}
 }
@@ -184,15 +186,16 @@ func (s *largeStore) listPages(ctx context.Context) error {
 	})
 }
 
-func (s *largeStore) getNewest(ctx context.Context) error {
-	response, err := s.client.all.Get(ctx, storePrefix, clientv3.WithLastRev()...)
+// expectOnly checks which key of the store a get with these options returns.
+func (s *largeStore) expectOnly(ctx context.Context, options []clientv3.OpOption, key string) error {
+	response, err := s.client.all.Get(ctx, storePrefix, options...)
 	if err != nil {
 		return err
 	}
 	if err := expect("keys", len(response.Kvs), 1); err != nil {
 		return err
 	}
-	return expect("key", string(response.Kvs[0].Key), storeKey(0))
+	return expect("key", string(response.Kvs[0].Key), key)
 }
 
 func (s *largeStore) saveSnapshot(ctx context.Context) error {
@@ -267,6 +270,21 @@ func (s *largeStore) deleteAll(ctx context.Context) error {
 			return err
 		}
 		return expect("deleted keys", response.Deleted, tenth)
+	})
+}
+
+// useQueue puts a key, gets the oldest one and deletes it, as etcd's recipe for queues does.
+func (s *largeStore) useQueue(ctx context.Context) error {
+	return forEach(queuedKeys, 1, func(number int) error {
+		key := storeKey(storeKeys + number)
+		if _, err := s.client.all.Put(ctx, key, ""); err != nil {
+			return err
+		}
+		if err := s.expectOnly(ctx, clientv3.WithFirstRev(), key); err != nil {
+			return err
+		}
+		_, err := s.client.all.Delete(ctx, key)
+		return err
 	})
 }
 

@@ -56,6 +56,11 @@ final class KeyHistory {
     return seen.array[index];
   }
 
+  /** Whether the key exists after its last change. */
+  boolean exists() {
+    return existsSince != Long.MAX_VALUE;
+  }
+
   /** Whether the key existed at this revision. Mostly that takes no look at its versions. */
   boolean existsAt(long revision) {
     return existsSince <= revision || at(revision) != null;

@@ -2,6 +2,7 @@ package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.etcd.jetcd.api.KeyValue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,15 @@ final class KeyIndex {
     return history;
   }
 
+  /** Adds a version or deletion to a history that is in the index. Writer only. */
+  void append(KeyHistory history, KeyValue change) {
+    boolean existed = history.exists();
+    history.append(change);
+    if (history.exists() != existed) {
+      histories.addToCount(history.key().toByteArray(), existed ? -1 : 1, change.getModRevision());
+    }
+  }
+
   /** Compacts a history that is in the index, and removes it if nothing is left. Writer only. */
   void compact(KeyHistory history, long revision) {
     history.compact(revision);
@@ -54,6 +64,21 @@ final class KeyIndex {
 
   Iterable<KeyHistory> in(KeyRange range) {
     return range.isEmpty() ? List.of() : histories.range(range.from().toByteArray(), end(range));
+  }
+
+  /** Adds one key or a range to a selection. */
+  void select(ByteString key, ByteString rangeEnd, KeySelection selection) {
+    if (rangeEnd.isEmpty()) {
+      KeyHistory only = find(key);
+      if (only != null) {
+        selection.add(only);
+      }
+      return;
+    }
+    KeyRange range = KeyRange.of(key, rangeEnd);
+    if (!range.isEmpty()) {
+      selection.add(histories, range.from().toByteArray(), end(range));
+    }
   }
 
   /** About how many histories a range has, without visiting them. */

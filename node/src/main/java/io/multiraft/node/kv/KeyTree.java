@@ -6,10 +6,22 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * An immutable B+ tree of histories by key. A change copies the nodes on one path and shares the
- * others, so readers need no lock.
+ * A B+ tree of histories by key. Adding or removing one copies the nodes on its path and shares the
+ * others, so readers need no lock. Only the {@link Count} of a node is replaced in place.
  */
 final class KeyTree {
+  /**
+   * So many keys below a node exist from a revision on. Readers of older ones must look at its
+   * entries.
+   */
+  record Count(int keys, long sinceRevision) {
+    static final Count NONE = new Count(0, 0);
+
+    Count plus(int more, long revision) {
+      return new Count(keys + more, Math.max(sinceRevision, revision));
+    }
+  }
+
   static final int MAX_ENTRIES = 32;
 
   /** Except in the root. Less than half, so that a split is not followed by a merge at once. */
@@ -17,7 +29,7 @@ final class KeyTree {
 
   private static final int TYPICAL_ENTRIES = (MIN_ENTRIES + MAX_ENTRIES) / 2;
 
-  static final KeyTree EMPTY = new KeyTree(0, new byte[0][], new Object[0]);
+  static final KeyTree EMPTY = new KeyTree(0, new byte[0][], new Object[0], Count.NONE);
 
   /** Levels below this node; 0 for a leaf. */
   private final int height;
@@ -28,18 +40,22 @@ final class KeyTree {
   /** For each key, its history in a leaf, and its child in a branch. */
   private final Object[] values;
 
-  private KeyTree(int height, byte[][] keys, Object[] values) {
+  private volatile Count count;
+
+  private KeyTree(int height, byte[][] keys, Object[] values, Count count) {
     this.height = height;
     this.keys = keys;
     this.values = values;
+    this.count = count;
   }
 
   /**
    * Builds a tree from ascending keys and their histories, without a search. Keeps the keys'
-   * arrays.
+   * arrays. The keys that exist must do so at all readable revisions.
    */
   static KeyTree ofSorted(List<byte[]> keys, List<KeyHistory> histories) {
-    KeyTree root = new KeyTree(0, keys.toArray(byte[][]::new), histories.toArray());
+    KeyTree root =
+        new KeyTree(0, keys.toArray(byte[][]::new), histories.toArray(), Count.NONE).recounted();
     while (root.size() > MAX_ENTRIES) {
       root = root.split(1 + root.size() / TYPICAL_ENTRIES);
     }
@@ -50,6 +66,19 @@ final class KeyTree {
     return height;
   }
 
+  Count count() {
+    return count;
+  }
+
+  /** Counts a key of this tree as created (1) or deleted (-1), before the revision is published. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes it
+  void addToCount(byte[] key, int difference, long revision) {
+    count = count.plus(difference, revision);
+    if (height > 0) {
+      child(childIndex(key)).addToCount(key, difference, revision);
+    }
+  }
+
   /** Returns the history of a key, or null. */
   KeyHistory find(byte[] key) {
     KeyTree node = this;
@@ -57,16 +86,16 @@ final class KeyTree {
       node = node.child(node.childIndex(key));
     }
     int index = node.search(key);
-    return index < 0 ? null : (KeyHistory) node.values[index];
+    return index < 0 ? null : node.history(index);
   }
 
-  /** Returns a tree with this key, which must be new. Keeps the array. */
+  /** Returns a tree with a new key and its empty history. Keeps the array. */
   KeyTree with(byte[] key, KeyHistory history) {
     KeyTree root = insert(key, history);
     return root.size() > MAX_ENTRIES ? root.asChildren() : root;
   }
 
-  /** Returns a tree without this key, which must exist. */
+  /** Returns a tree without one of its keys, whose history is empty. */
   KeyTree without(byte[] key) {
     KeyTree root = remove(key);
     return root.height > 0 && root.size() == 1 ? root.child(0) : root;
@@ -100,7 +129,9 @@ final class KeyTree {
   private KeyTree insert(byte[] key, KeyHistory history) {
     if (height == 0) {
       return splice(
-          countBefore(key), 0, new KeyTree(0, new byte[][] {key}, new Object[] {history}));
+          countBefore(key),
+          0,
+          new KeyTree(0, new byte[][] {key}, new Object[] {history}, Count.NONE));
     }
     int index = childIndex(key);
     return withChild(index, child(index).insert(key, history));
@@ -128,42 +159,65 @@ final class KeyTree {
     }
     Object[] children = values.clone();
     children[index] = child;
-    return new KeyTree(height, keys, children);
+    return new KeyTree(height, keys, children, count);
   }
 
   /** Returns a branch with this node, or with its halves if it has too many entries. */
   private KeyTree asChildren() {
     return size() <= MAX_ENTRIES
-        ? new KeyTree(height + 1, new byte[][] {keys[0]}, new Object[] {this})
+        ? new KeyTree(height + 1, new byte[][] {keys[0]}, new Object[] {this}, count)
         : split(2);
   }
 
   /** Returns a branch with so many children, which share this node's entries evenly. */
-  private KeyTree split(int count) {
-    KeyTree branch = new KeyTree(height + 1, new byte[count][], new Object[count]);
+  private KeyTree split(int parts) {
+    KeyTree branch = new KeyTree(height + 1, new byte[parts][], new Object[parts], count);
     int from = 0;
-    for (int index = 0; index < count; index++) {
-      int to = from + (size() - from) / (count - index);
+    for (int index = 0; index < parts; index++) {
+      int to = from + (size() - from) / (parts - index);
       branch.keys[index] = keys[from];
       branch.values[index] =
           new KeyTree(
-              height, Arrays.copyOfRange(keys, from, to), Arrays.copyOfRange(values, from, to));
+                  height,
+                  Arrays.copyOfRange(keys, from, to),
+                  Arrays.copyOfRange(values, from, to),
+                  count)
+              .recounted();
       from = to;
     }
     return branch;
   }
 
-  private KeyTree concat(KeyTree right) {
-    return splice(size(), 0, right);
+  /** Counts the keys of a new node, and returns it. */
+  private KeyTree recounted() {
+    int existing = 0;
+    for (int index = 0; index < size(); index++) {
+      if (height > 0) {
+        existing += child(index).count.keys();
+      } else if (history(index).exists()) {
+        existing++;
+      }
+    }
+    count = new Count(existing, count.sinceRevision());
+    return this;
   }
 
-  /** Returns a copy in which so many entries from an index on are replaced by those of a node. */
-  private KeyTree splice(int index, int count, KeyTree replacement) {
-    int size = size() - count + replacement.size();
-    KeyTree copy = new KeyTree(height, new byte[size][], new Object[size]);
+  private KeyTree concat(KeyTree right) {
+    KeyTree both = splice(size(), 0, right);
+    both.count = count.plus(right.count.keys(), right.count.sinceRevision());
+    return both;
+  }
+
+  /**
+   * Returns a copy in which so many entries from an index on are replaced by those of a node. It
+   * has the same count.
+   */
+  private KeyTree splice(int index, int replaced, KeyTree replacement) {
+    int size = size() - replaced + replacement.size();
+    KeyTree copy = new KeyTree(height, new byte[size][], new Object[size], count);
     copyTo(copy, 0, 0, index);
     replacement.copyTo(copy, index, 0, replacement.size());
-    copyTo(copy, index + replacement.size(), index + count, size());
+    copyTo(copy, index + replacement.size(), index + replaced, size());
     return copy;
   }
 
@@ -175,11 +229,15 @@ final class KeyTree {
     }
   }
 
-  private int size() {
+  int size() {
     return keys.length;
   }
 
-  private KeyTree child(int index) {
+  KeyHistory history(int index) {
+    return (KeyHistory) values[index];
+  }
+
+  KeyTree child(int index) {
     return (KeyTree) values[index];
   }
 
@@ -187,7 +245,13 @@ final class KeyTree {
     return Arrays.binarySearch(keys, key, Arrays::compareUnsigned);
   }
 
-  private int countBefore(byte[] key) {
+  /** The first entry that may have this key or a later one. */
+  int firstIndex(byte[] key) {
+    return height == 0 ? countBefore(key) : childIndex(key);
+  }
+
+  /** How many entries begin before the key. */
+  int countBefore(byte[] key) {
     int index = search(key);
     return index < 0 ? -index - 1 : index;
   }
@@ -237,7 +301,7 @@ final class KeyTree {
       if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      return (KeyHistory) nodes[0].values[nextIndexes[0]++];
+      return nodes[0].history(nextIndexes[0]++);
     }
 
     private void advanceIfAtEnd(int height) {

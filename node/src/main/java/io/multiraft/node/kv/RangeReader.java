@@ -31,8 +31,10 @@ final class RangeReader {
     }
     long readRevision = request.getRevision() <= 0 ? currentRevision : request.getRevision();
     store.checkReadable(readRevision);
-    RevisionStore.Selection found =
-        store.select(request.getKey(), request.getRangeEnd(), readRevision, neededKeys(request));
+    boolean descending =
+        request.getSortTarget() == SortTarget.KEY && request.getSortOrder() == SortOrder.DESCEND;
+    KeySelection found = new KeySelection(readRevision, neededKeys(request), descending);
+    store.select(request.getKey(), request.getRangeEnd(), found);
     store.checkReadable(readRevision);
     RangeResponse.Builder response =
         RangeResponse.newBuilder()
@@ -92,10 +94,9 @@ final class RangeReader {
             && (maxCreate == 0 || kv.getCreateRevision() <= maxCreate);
   }
 
-  /** The requested order; empty if it is the order of the store. */
+  /** The requested order; empty if it is by key, as that of the selection. */
   private static Optional<Comparator<KeyValue>> sorter(RangeRequest request) {
-    boolean byKey = request.getSortTarget() == SortTarget.KEY;
-    if (byKey && request.getSortOrder() != SortOrder.DESCEND) {
+    if (request.getSortTarget() == SortTarget.KEY) {
       return Optional.empty();
     }
     Comparator<KeyValue> ascending =

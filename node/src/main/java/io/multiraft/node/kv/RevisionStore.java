@@ -3,7 +3,6 @@ package io.multiraft.node.kv;
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.PutRequest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -178,38 +177,21 @@ final class RevisionStore {
     return history == null ? null : history.at(atRevision);
   }
 
-  /**
-   * Keys that a request selects.
-   *
-   * @param first their versions, in order; the caller may change the list
-   * @param count of all of them
-   */
-  record Selection(List<KeyValue> first, long count) {}
-
-  /** Selects one key or a range at this revision. Keys beyond the limit are only counted. */
-  Selection select(ByteString key, ByteString rangeEnd, long atRevision, long limit) {
-    List<KeyValue> first = new ArrayList<>();
-    long more = 0;
-    for (KeyHistory history : keys.in(key, rangeEnd)) {
-      if (first.size() >= limit) {
-        more += history.existsAt(atRevision) ? 1 : 0;
-      } else {
-        KeyValue version = history.at(atRevision);
-        if (version != null) {
-          first.add(version);
-        }
-      }
-    }
-    return new Selection(first, first.size() + more);
+  /** Adds one key or a range to a selection. */
+  void select(ByteString key, ByteString rangeEnd, KeySelection selection) {
+    keys.select(key, rangeEnd, selection);
   }
 
   /** Returns the versions of one key or a range at this revision, in order. */
   List<KeyValue> getAll(ByteString key, ByteString rangeEnd, long atRevision) {
-    return select(key, rangeEnd, atRevision, Long.MAX_VALUE).first();
+    KeySelection all = new KeySelection(atRevision, Long.MAX_VALUE, false);
+    select(key, rangeEnd, all);
+    return all.first();
   }
 
   /**
-   * Writes a key. Searches for it only once, since that is most of the work in a large store.
+   * Writes a key. Searches for an existing one only once, since that is most of the work in a large
+   * store.
    *
    * @return the previous version, or null
    */
@@ -252,15 +234,20 @@ final class RevisionStore {
 
   private void append(KeyHistory history, KeyValue previous, KeyValue version) {
     changed = true;
-    addVersion(history, previous, version);
-    log.append(previous, version);
+    addChange(history, previous, version);
     bytesSinceSweepStep += KeyHistory.bytes(version);
   }
 
-  private void addVersion(KeyHistory history, KeyValue previous, KeyValue version) {
+  private void addChange(KeyHistory history, KeyValue previous, KeyValue change) {
+    accountFor(previous, change);
+    keys.append(history, change);
+    log.append(previous, change);
+  }
+
+  /** Updates leases, hash and size. */
+  private void accountFor(KeyValue previous, KeyValue version) {
     leases.moveKey(version.getKey(), leaseOf(previous), version.getLease());
     stateHash.update(previous, version);
-    history.append(version);
     long size = KeyHistory.bytes(version);
     largestVersionBytes = Math.max(largestVersionBytes, size);
     addBytes(size);
@@ -388,7 +375,9 @@ final class RevisionStore {
      */
     void base(KeyValue.Builder version) {
       KeyHistory history = loader.add(version.getKey());
-      addVersion(history, null, version.setKey(history.key()).build());
+      KeyValue built = version.setKey(history.key()).build();
+      accountFor(null, built);
+      history.append(built);
     }
 
     /** Called once, after the last call of {@link #base}. */
@@ -407,8 +396,7 @@ final class RevisionStore {
      * @param previous the key's previous version, or null
      */
     void change(KeyHistory history, KeyValue previous, KeyValue change) {
-      addVersion(history, previous, change);
-      log.append(previous, change);
+      addChange(history, previous, change);
       // Watches still read a deletion at the compacted revision, but the history does not
       // contain it, nor a version that the same transaction had put.
       if (change.getModRevision() <= compactedRevision) {
