@@ -3,7 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
-
+	"sync"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -22,8 +22,10 @@ type coordination struct {
 	client *client
 	// ctx ends with the round, and so do its watches.
 	ctx context.Context
-	// leases has one for each client, which outlasts the round.
+	// leases has a place for each client. They outlast the round.
 	leases []clientv3.LeaseID
+	ttl    time.Duration
+	lock   lockHistory
 }
 
 // preparation returns the operation that one client repeats.
@@ -38,16 +40,13 @@ var preparations = map[request]preparation{
 }
 
 func coordinate(client *client, prepare preparation, clients int, duration time.Duration) (result, error) {
-	ctx, cancel := context.WithTimeout(client.groups[0], duration+drainTimeout)
+	ttl := duration + drainTimeout
+	ctx, cancel := context.WithTimeout(client.groups[0], ttl)
 	defer cancel()
-	round := &coordination{client: client, ctx: ctx, leases: make([]clientv3.LeaseID, clients)}
+	round := &coordination{client: client, ctx: ctx, ttl: ttl, leases: make([]clientv3.LeaseID, clients)}
 	operations := make([]func() error, clients)
-	err := inParallel(clients, func(number int) error {
-		lease, err := client.all.Grant(ctx, int64((duration + drainTimeout).Seconds()))
-		if err == nil {
-			round.leases[number] = lease.ID
-			operations[number], err = prepare(round, number)
-		}
+	err := inParallel(clients, func(number int) (err error) {
+		operations[number], err = prepare(round, number)
 		return err
 	})
 	if err != nil {
@@ -58,9 +57,20 @@ func coordinate(client *client, prepare preparation, clients int, duration time.
 		return seen, err
 	}
 	return seen, inParallel(clients, func(number int) error {
+		if round.leases[number] == clientv3.NoLease {
+			return nil
+		}
 		_, err := client.all.Revoke(ctx, round.leases[number])
 		return err
 	})
+}
+
+func (c *coordination) grantLease(number int) error {
+	lease, err := c.client.all.Grant(c.ctx, int64(c.ttl.Seconds()))
+	if err == nil {
+		c.leases[number] = lease.ID
+	}
+	return err
 }
 
 func watchedKey(client int) string {
@@ -107,11 +117,14 @@ func (c *coordination) renew(number int) (func() error, error) {
 	return func() error {
 		_, err := c.client.all.KeepAliveOnce(c.ctx, c.leases[number])
 		return err
-	}, nil
+	}, c.grantLease(number)
 }
 
 // lockAndUnlock competes with all other clients for one lock.
 func (c *coordination) lockAndUnlock(number int) (func() error, error) {
+	if err := c.grantLease(number); err != nil {
+		return nil, err
+	}
 	ctx := ownStream(c.ctx, number)
 	session, err := concurrency.NewSession(c.client.all, concurrency.WithLease(c.leases[number]), concurrency.WithContext(ctx))
 	if err != nil {
@@ -122,6 +135,24 @@ func (c *coordination) lockAndUnlock(number int) (func() error, error) {
 		if err := mutex.Lock(ctx); err != nil {
 			return err
 		}
-		return mutex.Unlock(ctx)
+		// as mutex.Unlock, which does not return the revision
+		unlock, err := c.client.all.Delete(ctx, mutex.Key())
+		if err != nil {
+			return err
+		}
+		return c.lock.add(mutex.Header().Revision, unlock.Header.Revision)
 	}, nil
+}
+
+// lockHistory knows the revisions at which a lock was held.
+type lockHistory struct{ held sync.Map }
+
+// add fails if another client had the lock at one of these revisions.
+func (h *lockHistory) add(locked, unlocked int64) error {
+	for revision := locked; revision < unlocked; revision++ {
+		if _, twice := h.held.LoadOrStore(revision, nil); twice {
+			return fmt.Errorf("%w: two clients had the lock at revision %d", errWrong, revision)
+		}
+	}
+	return nil
 }

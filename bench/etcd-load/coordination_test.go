@@ -17,3 +17,13 @@ func TestAMissingEventEndsTheRound(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestALockHasOneHolderAtEachRevision(t *testing.T) {
+	var lock lockHistory
+	if err := errors.Join(lock.add(5, 8), lock.add(2, 5)); err != nil {
+		t.Fatal(err)
+	}
+	if err := lock.add(7, 9); !errors.Is(err, errWrong) {
+		t.Errorf("got %v", err)
+	}
+}

@@ -89,7 +89,7 @@ record Sheet(
   }
 
   private boolean isPartOfWholeRun() {
-    return !hasLargeValues() && EnumSet.range(Request.PUT, Request.TXN).contains(request);
+    return !hasLargeValues() && Set.of(Request.PUT, Request.GET, Request.LIST, Request.TXN).contains(request);
   }
 
   private boolean hasLargeValues() {
@@ -118,7 +118,7 @@ record Sheet(
           case FAN_OUT -> "puts with events for 100 watches";
           case WATCH -> "new watches";
           case RENEW -> "lease renewals";
-          case LOCK -> "turns with one lock";
+          case LOCK -> "lock and unlock";
         },
         groups,
         groups == 1 ? "group" : "groups",

@@ -311,6 +311,17 @@ class KeyValueStateMachineTest {
   }
 
   @Test
+  void putIsNotQuickAfterOneThatWokeManyListeners() {
+    KvCommand put = new KvCommand.Put(PutRequest.newBuilder().setKey(bytes("a")).build());
+    for (int i = 0; i <= StoreListeners.FEW_TO_WAKE; i++) {
+      new SlowListener(machine::revision).listenTo(machine);
+    }
+    assertThat(isQuick(put)).isTrue();
+    put("a", "1");
+    assertThat(isQuick(put)).isFalse();
+  }
+
+  @Test
   void fewCommandsForFewKeysAreQuick() {
     KvCommand txn = txnOf(RangeRequest.newBuilder());
     DeleteRangeRequest.Builder delete = DeleteRangeRequest.newBuilder().setKey(bytes("a"));
@@ -357,7 +368,7 @@ class KeyValueStateMachineTest {
     putKeys(31);
     assertQuickRead(all(), true);
     putKeys(32);
-    assertQuickRead(all().setLimit(1), false); // all are counted
+    assertQuickRead(all().setLimit(1), false); // all may have to be counted
     delete("k", "l");
     assertQuickRead(all(), false);
     compact(machine.revision());
