@@ -104,7 +104,7 @@ func (s *largeStore) steps() []step {
 		{"grant leases for 20,000 keys", s.grantLeases},
 		{"renew these leases", s.renewLeases},
 		{"grant 20,000 leases of 2 s, until they have expired", s.expireLeases},
-		{"delete all keys, a tenth at a time", s.deleteAll},
+		{"watch 5,000 keys, and delete all keys, a tenth at a time", s.deleteAll},
 		{"pass 100 keys through a queue behind the deleted ones", s.useQueue},
 		{"compact again", compact},
 	}
@@ -211,13 +211,18 @@ func (s *largeStore) saveSnapshot(ctx context.Context) error {
 	return err
 }
 
-// putWatched ends when each watch has all its events.
-func (s *largeStore) putWatched(ctx context.Context) error {
+// watchKeys watches each of the first keys in a stream of its own.
+func (s *largeStore) watchKeys(ctx context.Context) ([]clientv3.WatchChan, error) {
 	watches := make([]clientv3.WatchChan, watchedKeys)
-	err := forEach(watchedKeys, requestsAtOnce, func(number int) (err error) {
+	return watches, forEach(watchedKeys, requestsAtOnce, func(number int) (err error) {
 		watches[number], err = s.client.openWatch(ownStream(ctx, number), storeKey(number))
 		return err
 	})
+}
+
+// putWatched ends when each watch has all its events.
+func (s *largeStore) putWatched(ctx context.Context) error {
+	watches, err := s.watchKeys(ctx)
 	if err != nil {
 		return err
 	}
@@ -264,13 +269,21 @@ func (s *largeStore) expireLeases(ctx context.Context) error {
 
 func (s *largeStore) deleteAll(ctx context.Context) error {
 	const tenth = storeKeys / 10
-	return forEach(10, 1, func(part int) error {
+	watches, err := s.watchKeys(ctx)
+	if err != nil {
+		return err
+	}
+	err = forEach(10, 1, func(part int) error {
 		response, err := s.client.all.Delete(ctx, storeKey(part*tenth), clientv3.WithRange(storeKey((part+1)*tenth)))
 		if err != nil {
 			return err
 		}
 		return expect("deleted keys", response.Deleted, tenth)
 	})
+	if err != nil {
+		return err
+	}
+	return forEach(watchedKeys, 1, func(number int) error { return awaitEvents(watches[number], 1) })
 }
 
 // useQueue puts a key, gets the oldest one and deletes it, as etcd's recipe for queues does.

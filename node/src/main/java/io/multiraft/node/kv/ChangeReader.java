@@ -94,6 +94,7 @@ final class ChangeReader {
     store.forEachChange(
         upToRevision + 1,
         lastRevision,
+        keys,
         change -> {
           stopped[0] = change.getModRevision() > upToRevision && mustStop.getAsBoolean();
           if (!stopped[0]) {

@@ -31,6 +31,11 @@ final class RevisionLog {
     /** For each change, see {@link KeyHistory#obsoleteBytes}. Writer only. */
     private int[] obsoleteBytes = new int[FIRST_CHANGES];
 
+    /**
+     * The changes beyond {@link #CHUNK_CHANGES}, which have one revision; null if there are none.
+     */
+    private SortedRuns overflow;
+
     void add(KeyValue change, int obsolete) {
       int index = size;
       if (index == changes.length) {
@@ -39,14 +44,18 @@ final class RevisionLog {
       }
       obsoleteBytes[index] = obsolete;
       changes[index] = change;
+      if (index >= CHUNK_CHANGES) {
+        overflow = overflow == null ? new SortedRuns() : overflow;
+        overflow.add(changes, index);
+      }
       size = index + 1;
     }
 
     Chunk copyFrom(int index) {
       Chunk rest = new Chunk();
-      rest.changes = Arrays.copyOfRange(changes, index, size);
-      rest.obsoleteBytes = Arrays.copyOfRange(obsoleteBytes, index, size);
-      rest.size = size - index;
+      for (int i = index; i < size; i++) {
+        rest.add(changes[i], obsoleteBytes[i]);
+      }
       return rest;
     }
 
@@ -82,19 +91,26 @@ final class RevisionLog {
   /**
    * Visits the changes between two revisions, both included. Some may be missing if {@code from}
    * was removed, so the caller must check this afterwards.
+   *
+   * @param to a published revision
+   * @param keys changes of other keys may be left out
    */
-  void forEach(long from, long to, Visitor visitor) {
+  void forEach(long from, long to, KeySet keys, Visitor visitor) {
     long next = from;
     for (Chunk chunk : chunksFrom(from)) {
       int size = chunk.size;
       KeyValue[] changes = chunk.changes;
-      for (int i = firstAtOrAbove(changes, size, next); i < size; i++) {
+      for (int i = firstAtOrAbove(changes, size, next); i < Math.min(size, CHUNK_CHANGES); i++) {
         if (changes[i].getModRevision() > to || !visitor.accept(changes[i])) {
           return;
         }
       }
+      long last = changes[size - 1].getModRevision();
+      if (size > CHUNK_CHANGES && last >= next && !chunk.overflow.forEach(changes, keys, visitor)) {
+        return;
+      }
       // removeBelow() may leave a chunk and the copy of its rest for a moment
-      next = Math.max(next, changes[size - 1].getModRevision() + 1);
+      next = Math.max(next, last + 1);
     }
   }
 

@@ -336,7 +336,12 @@ final class RevisionStore {
 
   /** Visits changes between two revisions, both included; see {@link RevisionLog#forEach}. */
   void forEachChange(long from, long to, RevisionLog.Visitor visitor) {
-    log.forEach(from, to, visitor);
+    forEachChange(from, to, KeyRange.ALL, visitor);
+  }
+
+  /** The same, but changes of other keys may be left out. */
+  void forEachChange(long from, long to, KeySet keys, RevisionLog.Visitor visitor) {
+    log.forEach(from, to, keys, visitor);
   }
 
   /** The history of one key, or of those in a range. */

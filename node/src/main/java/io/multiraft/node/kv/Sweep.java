@@ -26,6 +26,7 @@ final class Sweep {
     log.forEach(
         fromRevision,
         upToRevision,
+        KeyRange.ALL,
         change -> {
           changed.add(change.getKey());
           return changed.size() <= maxSearches;

@@ -9,7 +9,9 @@ import io.etcd.jetcd.api.PutRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,7 +128,76 @@ class ChangeReaderTest {
     }
   }
 
-  private List<KeyValue> readAll(KeyRange keys, long from, int maxBytes) throws KvException {
+  @Test
+  void searchesALargeRevisionInsteadOfScanningIt() throws KvException {
+    change(Stream.concat(ascending(20_000, 40_000), ascending(0, 20_000)).toArray(String[]::new));
+    Ranges keys =
+        new Ranges(List.of(range(10_000, 10_002), range(30_000, 30_001)), new AtomicInteger());
+
+    assertThat(readAll(keys, 1, MAX_BYTES))
+        .map(change -> change.getKey().toStringUtf8())
+        .containsExactly("30000", "10000", "10001");
+    assertThat(keys.lookups()).hasValueLessThan(1_000);
+  }
+
+  @Test
+  void findsTheSameAsAScanInLargeRevisions() throws KvException {
+    Random random = new Random(19);
+    List<KeyValue> made = new ArrayList<>();
+    for (int run = 1; run <= 100; run++) {
+      String[] names =
+          random
+              .ints(1 + random.nextInt(3), 0, 3_000)
+              .boxed()
+              .flatMap(
+                  first -> ascending(first, first + 1 + random.nextInt(1 << random.nextInt(13))))
+              .distinct()
+              .toArray(String[]::new);
+      change(names);
+      for (String name : names) {
+        store
+            .histories(copyFromUtf8(name), ByteString.EMPTY)
+            .forEach(history -> made.addAll(history.between(store.revision(), store.revision())));
+      }
+      long oldest = Math.max(1, store.revision() - 6);
+      if (run % 10 == 0) {
+        store.compact(oldest);
+        while (store.freeCompacted()) {
+          assertThat(store.hasVersionsToFree()).isTrue();
+        }
+        store.freeChanges(() -> Long.MAX_VALUE);
+      }
+      Ranges keys =
+          new Ranges(
+              random
+                  .ints(random.nextInt(12), 0, 4_000)
+                  .mapToObj(first -> range(first, first + random.nextInt(300)))
+                  .toList(),
+              new AtomicInteger());
+      made.removeIf(change -> change.getModRevision() < oldest);
+
+      assertThat(readAll(keys, oldest, random.nextInt(100_000)))
+          .isEqualTo(made.stream().filter(change -> keys.contains(change.getKey())).toList());
+    }
+  }
+
+  private record Ranges(List<KeyRange> ranges, AtomicInteger lookups) implements KeySet {
+    @Override
+    public boolean contains(ByteString key) {
+      lookups.incrementAndGet();
+      return ranges.stream().anyMatch(range -> range.contains(key));
+    }
+  }
+
+  private static Stream<String> ascending(int from, int to) {
+    return IntStream.range(from, to).mapToObj("%05d"::formatted);
+  }
+
+  private static KeyRange range(int from, int to) {
+    return KeyRange.of(copyFromUtf8("%05d".formatted(from)), copyFromUtf8("%05d".formatted(to)));
+  }
+
+  private List<KeyValue> readAll(KeySet keys, long from, int maxBytes) throws KvException {
     List<KeyValue> all = new ArrayList<>();
     for (long next = from; next <= store.revision(); ) {
       Changes read = new ChangeReader(store, keys, maxBytes).readFrom(next);
