@@ -34,6 +34,11 @@ public final class UnreadResponses {
   private long writeBytes;
 
   /**
+   * A read takes its room only after it was repeated, so a second one might be repeated in vain.
+   */
+  private boolean retrying;
+
+  /**
    * @param executor runs long reads, and repeats those that had to wait
    * @param nodeBudget large reads need room there, too
    */
@@ -131,11 +136,13 @@ public final class UnreadResponses {
   private void retryNext() {
     Runnable again;
     synchronized (this) {
-      if (readBytes >= MAX_READ_BYTES
+      if (retrying
+          || readBytes >= MAX_READ_BYTES
           || smallBytes >= MAX_SMALL_TOTAL_BYTES
           || waitingReads.isEmpty()) {
         return;
       }
+      retrying = true;
       again = waitingReads.remove(waitingReads.keySet().iterator().next());
     }
     executor.execute(
@@ -143,6 +150,9 @@ public final class UnreadResponses {
           try {
             again.run();
           } finally {
+            synchronized (this) {
+              retrying = false;
+            }
             retryNext();
           }
         });

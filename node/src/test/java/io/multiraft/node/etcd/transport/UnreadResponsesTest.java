@@ -2,15 +2,19 @@ package io.multiraft.node.etcd.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 
 class UnreadResponsesTest {
   private static final int HALF = UnreadResponses.MAX_READ_BYTES / 2;
 
   private final ReadBudget node = new ReadBudget((long) ReadBudget.MIN_RESPONSES * HALF);
-  private final UnreadResponses unread = new UnreadResponses(Runnable::run, node);
+  private Executor executor = Runnable::run;
+  private final UnreadResponses unread = new UnreadResponses(task -> executor.execute(task), node);
   private final List<String> sent = new ArrayList<>();
 
   private UnreadResponses.Call read(String name, int answerBytes) {
@@ -36,6 +40,22 @@ class UnreadResponsesTest {
     assertThat(sent).containsExactly("first", "second");
     second.release();
     assertThat(sent).containsExactly("first", "second", "third", "fourth");
+  }
+
+  @Test
+  void endsOfOtherCallsDoNotRepeatReadsInVain() {
+    Queue<Runnable> tasks = new ArrayDeque<>();
+    executor = tasks::add;
+    UnreadResponses.Call first = read("first", 2 * HALF);
+    read("second", 2 * HALF);
+    read("third", 2 * HALF);
+
+    first.release();
+    read("small", 1).release();
+    tasks.remove().run();
+
+    assertThat(sent).containsExactly("first", "small", "second");
+    assertThat(tasks).isEmpty();
   }
 
   @Test
