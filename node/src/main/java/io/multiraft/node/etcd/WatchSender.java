@@ -18,6 +18,9 @@ final class WatchSender {
   /** Once a response has this size, the next revision goes into another one. */
   static final int RESPONSE_BYTES = 1 << 20;
 
+  /** About the memory of a buffered response without its events. */
+  private static final int RESPONSE_OVERHEAD_BYTES = 512;
+
   private static final int FRAGMENT_BYTES = KvRequests.MAX_REQUEST_BYTES;
   // not in the generated classes
   private static final int FRAGMENT_FIELD = 7;
@@ -29,6 +32,7 @@ final class WatchSender {
   private final GroupEndpoint group;
   private final KeyValueStateMachine store;
   private final StreamObserver<WatchResponse> client;
+  private long eventBytes;
 
   WatchSender(
       GroupEndpoint group, KeyValueStateMachine store, StreamObserver<WatchResponse> client) {
@@ -105,8 +109,14 @@ final class WatchSender {
     return upToRevision;
   }
 
+  /** About the size of all responses with events so far. */
+  long eventBytes() {
+    return eventBytes;
+  }
+
   private void send(Watch watch, List<Event> events, long upToRevision) {
     watch.sentSinceProgress = true;
+    eventBytes += RESPONSE_OVERHEAD_BYTES;
     List<Event> part = new ArrayList<>();
     int bytes = 0;
     for (Event event : events) {
@@ -119,6 +129,7 @@ final class WatchSender {
         bytes = 0;
       }
       part.add(event);
+      eventBytes += event.getSerializedSize();
       bytes += event.getSerializedSize();
     }
     client.onNext(response(watch.id, upToRevision).addAllEvents(part).build());

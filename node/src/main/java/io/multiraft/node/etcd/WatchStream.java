@@ -29,21 +29,24 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A client's watch stream with all its watches.
  *
  * <p>Events are not queued. A watch is a position in the store's history, from which the stream
- * reads on whenever the client can receive more. So a slow client costs no memory, but its watches
- * may be cancelled by a compaction. As in etcd, synced watches share one position. Unsynced ones,
- * which started in the past or fell behind, have their own positions and catch up one after the
- * other. Writes to other keys do not wake the stream: its subscription skips them.
+ * reads on whenever the client can receive more. So a slow client costs no memory, but a compaction
+ * cancels the watches whose events it has not read. As in etcd, synced watches share one position.
+ * Unsynced ones, which started in the past or fell behind, have their own positions and catch up
+ * one after the other. Writes to other keys do not wake the stream: its subscription skips them.
  *
  * <p>All work is done by {@link #run}, on a worker, never concurrently for the same stream. Only it
  * accesses the watches and writes to the client. Everything else just schedules it. The next client
  * request is read after the previous one was answered.
  */
 final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver<WatchRequest> {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
   private static final int MAX_MATCHES_PER_RUN = 20_000;
 
   private final GroupEndpoint group;
@@ -78,6 +81,12 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
 
   /** The latest revision when progress was requested; the response must not report less. */
   private long progressFromRevision;
+
+  /** Watches whose periodic notification waits until the client can receive more. */
+  private final Set<Watch> awaitingProgress = new LinkedHashSet<>();
+
+  /** The first to send in a run may leave no room for the others, so they take turns. */
+  private boolean syncedFirst;
 
   private boolean ended;
 
@@ -144,10 +153,9 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     scheduleRun();
   }
 
-  /** A client that does not read its events must not hold up compaction. */
   @Override
   public long nextRevision() {
-    return client.isReady() ? syncedNextRevision : Long.MAX_VALUE;
+    return syncedNextRevision;
   }
 
   @Override
@@ -190,6 +198,10 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     boolean more;
     try {
       more = !ended && runOnce();
+    } catch (RuntimeException e) {
+      LOG.error("Watch stream failed", e);
+      end(Optional.of(GrpcStatus.of(e).getStatus())); // else it might silently miss events
+      more = false;
     } finally {
       running.set(false);
     }
@@ -204,22 +216,41 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       close(end.get());
       return false;
     }
-    if (!client.isReady()) {
-      return false; // onReady schedules the next run
-    }
     skipOtherKeys();
+    if (!client.isReady()) {
+      advanceSynced();
+      return hasWork();
+    }
     WatchRequest request = requests.poll();
     if (request != null) {
       answer(request);
       client.request(1);
     }
-    boolean more = syncOne();
-    more |= advanceSynced();
-    sendDueProgress();
+    syncedFirst = !syncedFirst;
+    if (syncedFirst) {
+      serveSynced();
+      syncOne();
+    } else {
+      syncOne();
+      serveSynced();
+    }
+    sendRequestedProgress();
     if (halfClosed && requests.isEmpty() && watches.isEmpty()) {
       close(Optional.of(Status.OK));
     }
-    return more && client.isReady();
+    return hasWork();
+  }
+
+  /** Otherwise a write, a compaction or the client schedules the next run. */
+  private boolean hasWork() {
+    return mayAdvanceSynced() || (client.isReady() && !unsynced.isEmpty());
+  }
+
+  /** A client that does not read its events must not hold up compaction. */
+  private boolean mayAdvanceSynced() {
+    return client.isReady()
+        ? syncedNextRevision <= store.revision()
+        : syncedNextRevision < store.compactedRevision();
   }
 
   /** Returns whether there were revisions to skip. */
@@ -242,6 +273,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     watches.clear();
     watchCount = 0;
     unsynced.clear();
+    awaitingProgress.clear();
     onEnd.run();
     if (status.isPresent() && !client.isCancelled()) {
       if (status.get().isOk()) {
@@ -346,12 +378,13 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     subscription.remove(watch.subscribed);
     synced.remove(watch);
     unsynced.remove(watch);
+    awaitingProgress.remove(watch);
   }
 
-  /** Advances one unsynced watch; returns whether any are left. */
-  private boolean syncOne() {
+  /** Advances one unsynced watch. */
+  private void syncOne() {
     if (unsynced.isEmpty() || !client.isReady()) {
-      return !unsynced.isEmpty();
+      return;
     }
     Watch watch = unsynced.iterator().next();
     unsynced.remove(watch);
@@ -362,20 +395,24 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     } catch (KvException e) {
       remove(watch);
       sender.compacted(watch.id, store.compactedRevision());
-      return !unsynced.isEmpty();
+      return;
     }
     if (watch.nextRevision >= syncedNextRevision) {
       synced.add(watch);
     } else {
       unsynced.add(watch);
     }
-    return !unsynced.isEmpty();
   }
 
-  /** Advances the synced watches; returns whether there is more to read. */
-  private boolean advanceSynced() {
-    if (syncedNextRevision > store.revision() || !client.isReady()) {
-      return syncedNextRevision <= store.revision();
+  private void serveSynced() {
+    sendPeriodicProgress(); // first, since it is rare and events may never pause
+    advanceSynced();
+  }
+
+  /** Advances the synced watches. Those whose events the client cannot receive become unsynced. */
+  private void advanceSynced() {
+    if (!mayAdvanceSynced()) {
+      return;
     }
     Changes read;
     try {
@@ -384,17 +421,19 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       if (!skipOtherKeys()) { // else only those may have been freed
         markAllUnsynced();
       }
-      return true;
+      return;
     }
     Map<Watch, List<KeyValue>> matches = WatchSet.newMatches();
     long upTo = synced.match(read.changes(), read.upToRevision(), MAX_MATCHES_PER_RUN, matches);
+    // even a fast client is not ready after 32 KiB, and unsynced watches read the log one by one
+    long maxEventBytes = sender.eventBytes() + (client.isReady() ? WatchSender.RESPONSE_BYTES : 0);
     for (Map.Entry<Watch, List<KeyValue>> match : matches.entrySet()) {
       Watch watch = match.getKey();
-      if (client.isReady()) {
+      if (sender.eventBytes() < maxEventBytes || client.isReady()) {
         watch.nextRevision = sender.events(watch, match.getValue(), upTo) + 1;
       } else {
         // it resumes from here when the client can receive more
-        watch.nextRevision = Math.max(watch.nextRevision, syncedNextRevision);
+        watch.nextRevision = match.getValue().get(0).getModRevision();
       }
       if (watch.nextRevision <= upTo) {
         synced.remove(watch);
@@ -402,10 +441,12 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       }
     }
     syncedNextRevision = subscription.nextRevision(upTo + 1);
-    return syncedNextRevision <= store.revision() || !unsynced.isEmpty();
   }
 
-  /** The shared position was compacted. Each watch checks on its own whether it lost events. */
+  /**
+   * A snapshot replaced the changes at the shared position. Each watch checks on its own whether it
+   * lost events.
+   */
   private void markAllUnsynced() {
     for (Watch watch : watches.values()) {
       if (!unsynced.contains(watch)) {
@@ -418,14 +459,12 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
   }
 
   /**
-   * Sends progress notifications, which require that all watches are synced. They report the shared
-   * position, so they do not have to wait for a pause in writes.
+   * Answers a progress request once all watches are synced. It reports the shared position, so it
+   * does not have to wait for a pause in writes.
    */
-  private void sendDueProgress() {
-    if (!unsynced.isEmpty()) {
-      return;
-    }
+  private void sendRequestedProgress() {
     if (progressKeys != null
+        && unsynced.isEmpty()
         && syncedNextRevision > progressFromRevision
         && client.isReady()
         && watches.values().stream().allMatch(this::hasReachedStart)) {
@@ -433,15 +472,23 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       progressKeys = null;
       sender.progress(WatchSender.EVERY_WATCH, syncedNextRevision - 1);
     }
+  }
+
+  /** Notifies the synced watches that had no events since the last time. */
+  private void sendPeriodicProgress() {
     if (progressDue.getAndSet(false)) {
       for (Watch watch : watches.values()) {
-        if (watch.notifiesProgress
-            && !watch.sentSinceProgress
-            && hasReachedStart(watch)
-            && client.isReady()) {
-          sender.progress(watch.id, syncedNextRevision - 1);
+        if (watch.notifiesProgress && !watch.sentSinceProgress) {
+          awaitingProgress.add(watch);
         }
         watch.sentSinceProgress = false;
+      }
+    }
+    while (!awaitingProgress.isEmpty() && client.isReady()) {
+      Watch watch = awaitingProgress.iterator().next();
+      awaitingProgress.remove(watch);
+      if (!unsynced.contains(watch) && hasReachedStart(watch)) {
+        sender.progress(watch.id, syncedNextRevision - 1);
       }
     }
   }

@@ -36,7 +36,8 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
     void closed();
 
     /**
-     * The next revision whose changes the listener will read; a compaction keeps them until then.
+     * The next revision whose changes the listener will read; a compaction wakes it, and keeps them
+     * until then.
      */
     default long nextRevision() {
       return Long.MAX_VALUE;
@@ -350,7 +351,7 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   private boolean freeCompacted() {
     RevisionStore written = store;
     boolean more = written.freeCompacted();
-    written.freeChanges(listeners::neededRevision);
+    written.freeChanges(() -> listeners.wakeLagging(written.compactedRevision()));
     return more;
   }
 

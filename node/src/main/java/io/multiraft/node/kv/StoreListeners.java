@@ -222,9 +222,19 @@ public final class StoreListeners {
     all.forEach(subscription -> subscription.listener.advanced());
   }
 
-  /** The oldest revision whose changes a compaction must keep. */
-  long neededRevision() {
-    return all.stream().mapToLong(Subscription::neededRevision).min().orElse(Long.MAX_VALUE);
+  /**
+   * Wakes the listeners that need compacted changes; returns the oldest revision that any needs.
+   */
+  long wakeLagging(long compactedRevision) {
+    long oldest = Long.MAX_VALUE;
+    for (Subscription subscription : all) {
+      long needed = subscription.neededRevision();
+      if (needed < compactedRevision) {
+        subscription.listener.advanced();
+      }
+      oldest = Math.min(oldest, needed);
+    }
+    return oldest;
   }
 
   int size() {

@@ -2,6 +2,7 @@ package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -24,10 +25,28 @@ import org.junit.jupiter.api.Test;
 
 class WatchStreamTest {
   private static final ByteString KEY = ByteString.copyFromUtf8("k");
+  private static final ByteString OTHER = ByteString.copyFromUtf8("other");
 
   private final InMemoryGroup group = new InMemoryGroup(7, "team-a");
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final List<WatchResponse> answers = new ArrayList<>();
+
+  /** Is not ready after each response other than "created". */
+  private final TestObserver<WatchResponse> slowClient =
+      new TestObserver<>(
+          answer -> {
+            if (!answer.getCreated()) {
+              answers.add(answer);
+              this.slowClient.setReady(false);
+            }
+          });
+
+  private void readSlowly(int times) {
+    for (int i = 0; i < times; i++) {
+      slowClient.setReady(true);
+      take(10);
+    }
+  }
 
   private void put() {
     put(0);
@@ -52,12 +71,17 @@ class WatchStreamTest {
             new RequestMemoryLimit(new StreamLimit(Runnable::run, limit -> {})),
             () -> {});
     stream.open();
-    stream.onNext(
-        WatchRequest.newBuilder()
-            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(key))
-            .build());
-    take(10);
+    create(stream, watchOf(key));
     return stream;
+  }
+
+  private static WatchCreateRequest.Builder watchOf(ByteString key) {
+    return WatchCreateRequest.newBuilder().setKey(key);
+  }
+
+  private void create(WatchStream stream, WatchCreateRequest.Builder watch) {
+    stream.onNext(WatchRequest.newBuilder().setCreateRequest(watch).build());
+    take(10);
   }
 
   private WatchResponse progress() {
@@ -137,7 +161,7 @@ class WatchStreamTest {
 
   @Test
   void writesToOtherKeysDoNotWakeStream() {
-    WatchStream stream = open(new TestObserver<>(answers::add), ByteString.copyFromUtf8("other"));
+    WatchStream stream = open(new TestObserver<>(answers::add), OTHER);
     stream.onNext(progressRequest());
     take(10);
     applyTogetherWithItsCompaction();
@@ -173,14 +197,10 @@ class WatchStreamTest {
   void streamThatFellBehindReadsOnlyItsKeys() {
     WatchStream stream = open(new TestObserver<>(answers::add), KEY);
     ByteString second = ByteString.copyFromUtf8("second");
-    stream.onNext(
-        WatchRequest.newBuilder()
-            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(second))
-            .build());
-    take(10);
+    create(stream, watchOf(second));
     put();
     for (int i = 0; i < 3_000; i++) {
-      put(ByteString.copyFromUtf8("other"), 1_000);
+      put(OTHER, 1_000);
     }
     put(second, 0);
     put();
@@ -207,7 +227,7 @@ class WatchStreamTest {
   /** A follower has answered a forwarded write to another key, which it applies later. */
   @Test
   void progressWaitsForWriteToOtherKey() {
-    WatchStream stream = open(new TestObserver<>(answers::add), ByteString.copyFromUtf8("other"));
+    WatchStream stream = open(new TestObserver<>(answers::add), OTHER);
     group.store.noteSeenByClient(2);
     stream.onNext(progressRequest());
     take(10);
@@ -225,7 +245,7 @@ class WatchStreamTest {
               answers.add(answer);
               applyTogetherWithItsCompaction();
             });
-    open(client, ByteString.copyFromUtf8("other"));
+    open(client, OTHER);
     assertThat(answers).hasSize(1).noneMatch(WatchResponse::getCanceled);
   }
 
@@ -243,11 +263,7 @@ class WatchStreamTest {
   void refusesWatchAtCompactedRevision() {
     WatchStream stream = open(new TestObserver<>(answers::add), KEY);
     applyTogetherWithItsCompaction();
-    stream.onNext(
-        WatchRequest.newBuilder()
-            .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(2))
-            .build());
-    take(10);
+    create(stream, watchOf(KEY).setStartRevision(2));
     assertThat(answers)
         .filteredOn(answer -> answer.getWatchId() == 1)
         .extracting(WatchResponse::getCompactRevision)
@@ -260,6 +276,10 @@ class WatchStreamTest {
     open(client, KEY);
     client.setReady(false);
     applyTogetherWithItsCompaction();
+    take(10);
+    put();
+    assertThatThrownBy(() -> group.store.nextChanges(KeyRange.ALL, 2, 100))
+        .hasMessageContaining("compacted");
     client.setReady(true);
     take(10);
     assertThat(answers).hasSize(2);
@@ -267,9 +287,119 @@ class WatchStreamTest {
   }
 
   @Test
+  void compactionCancelsOnlyTheWatchesThatLostEvents() {
+    WatchStream stream = open(slowClient, KEY);
+    create(stream, watchOf(OTHER));
+    create(stream, watchOf(ByteString.copyFromUtf8("quiet")));
+    slowClient.setReady(false);
+    put();
+    put(OTHER, 0);
+    take(10);
+
+    group.append(compaction(3).encode()).join();
+    take(10);
+    assertThat(tasks).isEmpty();
+    assertThat(answers).isEmpty();
+    readSlowly(5);
+
+    assertThat(answers)
+        .map(WatchResponse::getWatchId, WatchResponse::getCanceled, WatchResponse::getEventsCount)
+        .containsExactly(tuple(0L, true, 0), tuple(1L, false, 1));
+  }
+
+  @Test
+  void resumedAndLiveWatchesTakeTurns() {
+    for (int i = 0; i < 6; i++) {
+      put(OTHER, WatchSender.RESPONSE_BYTES);
+    }
+    create(open(slowClient, KEY), watchOf(OTHER).setStartRevision(1));
+    answers.clear();
+
+    for (int i = 0; i < 4; i++) {
+      put();
+      readSlowly(1);
+    }
+
+    assertThat(answers).map(WatchResponse::getWatchId).containsExactlyInAnyOrder(0L, 0L, 1L, 1L);
+  }
+
+  @Test
+  void manyWatchesShareTheRoomOfOneLargeResponse() {
+    WatchStream stream = open(slowClient, KEY);
+    for (int i = 1; i < 12; i++) {
+      create(stream, watchOf(KEY));
+    }
+
+    put(WatchSender.RESPONSE_BYTES / 10);
+    take(10);
+
+    assertThat(answers).hasSize(10);
+    readSlowly(5);
+    assertThat(answers).hasSize(12);
+  }
+
+  @Test
+  void periodicProgressWaitsForTheClientButNotForAResumedWatch() {
+    for (int i = 0; i < 20; i++) {
+      put(OTHER, WatchSender.RESPONSE_BYTES);
+    }
+    WatchStream stream = open(slowClient, KEY);
+    create(stream, watchOf(KEY).setProgressNotify(true));
+    create(stream, watchOf(KEY).setProgressNotify(true));
+    create(stream, watchOf(OTHER).setProgressNotify(true).setStartRevision(1));
+
+    stream.sendProgress();
+    readSlowly(8);
+
+    assertThat(answers)
+        .filteredOn(answer -> answer.getEventsCount() == 0)
+        .map(WatchResponse::getWatchId)
+        .containsExactly(1L, 2L);
+  }
+
+  @Test
+  void watchWithUnsentEventsGetsNoProgress() {
+    WatchStream stream = open(slowClient, OTHER);
+    for (int i = 0; i < 6; i++) {
+      create(stream, watchOf(KEY).setProgressNotify(true));
+    }
+    put(WatchSender.RESPONSE_BYTES);
+    take(10);
+
+    stream.sendProgress();
+    readSlowly(20);
+
+    for (long id = 1; id <= 6; id++) {
+      assertThat(answers)
+          .filteredOn(WatchResponse::getWatchId, id)
+          .first()
+          .returns(1, WatchResponse::getEventsCount);
+    }
+  }
+
+  @Test
+  void failedSendEndsTheStream() {
+    List<Throwable> errors = new ArrayList<>();
+    open(
+        new TestObserver<>(
+            answer -> {
+              throw new IllegalStateException("on purpose");
+            }) {
+          @Override
+          public void onError(Throwable failure) {
+            errors.add(failure);
+          }
+        },
+        KEY);
+
+    assertThat(errors).hasSize(1);
+    assertThat(group.store.isWatched()).isFalse();
+  }
+
+  @Test
   void valuesOfOtherKeysDoNotSlowAResumedWatch() {
     for (int i = 0; i < 100; i++) {
-      put(ByteString.copyFromUtf8("other"), WatchSender.RESPONSE_BYTES / 20);
+      put(OTHER, WatchSender.RESPONSE_BYTES / 20);
     }
     put();
     WatchStream stream = open(new TestObserver<>(answers::add), KEY);
