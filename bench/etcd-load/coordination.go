@@ -137,7 +137,7 @@ func (c *coordination) lockAndUnlock(number int) (func() error, error) {
 		}
 		// as mutex.Unlock, which does not return the revision
 		unlock, err := c.client.all.Delete(ctx, mutex.Key())
-		if err != nil {
+		if err != nil || unlock.Deleted == 0 {
 			return err
 		}
 		return c.lock.add(mutex.Header().Revision, unlock.Header.Revision)

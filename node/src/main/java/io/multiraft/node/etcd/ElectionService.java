@@ -17,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.etcd.KeyQueue.Place;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -52,9 +53,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   public void campaign(CampaignRequest request, StreamObserver<CampaignResponse> observer) {
     KeyQueue queue = queue(request.getName());
     CompletableFuture<Place> entered =
-        queue
-            .enter(request.getLease(), request.getValue())
-            .thenCompose(place -> withValue(queue, place, request.getValue()));
+        queue.enter(request.getLease(), Optional.of(request.getValue()));
     calls.answerWithoutTimeout(
         observer,
         queue.awaitTurn(observer, entered),
@@ -74,24 +73,8 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         });
   }
 
-  /** Updates the value if the lease already had a key in the queue with another one. */
-  private static CompletableFuture<Place> withValue(KeyQueue queue, Place place, ByteString value) {
-    if (place.value().equals(value)) {
-      return CompletableFuture.completedFuture(place);
-    }
-    return queue
-        .updateValue(place, value)
-        .thenApply(
-            response -> {
-              if (!response.getSucceeded()) {
-                throw notLeader();
-              }
-              return place;
-            });
-  }
-
   private static Place place(LeaderKey leader) {
-    return new Place(leader.getKey(), leader.getRev(), leader.getLease(), ByteString.EMPTY, true);
+    return new Place(leader.getKey(), leader.getRev(), leader.getLease(), leader.getRev());
   }
 
   private static boolean refusedWithoutLeader(boolean hasLeader, StreamObserver<?> observer) {

@@ -14,7 +14,6 @@ import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.TxnResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import io.multiraft.node.RaftException;
 import io.multiraft.node.kv.Changes;
 import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
@@ -39,10 +38,9 @@ final class KeyQueue {
    * A key in the queue.
    *
    * @param revision at which the key was created
-   * @param value its value when it was created or found
-   * @param wasFound whether an earlier call created it, to which it belongs
+   * @param enteredRevision at which this call put it; later if an earlier call had created it
    */
-  record Place(ByteString key, long revision, long lease, ByteString value, boolean wasFound) {}
+  record Place(ByteString key, long revision, long lease, long enteredRevision) {}
 
   private final GroupEndpoint group;
   private final ByteString prefix;
@@ -63,27 +61,36 @@ final class KeyQueue {
     return KeyRange.ofPrefix(prefix);
   }
 
-  /** Adds a key to the queue, or finds the key that the lease already has there. */
-  CompletableFuture<Place> enter(long lease, ByteString value) {
+  /**
+   * Adds a key to the queue. If the lease already has one there, it is put again, so that an
+   * earlier call that was cancelled does not delete it any more.
+   *
+   * @param value empty to keep that of an existing key
+   */
+  CompletableFuture<Place> enter(long lease, Optional<ByteString> value) {
     if (lease == 0) {
       return grant().thenCompose(granted -> enter(granted, value));
     }
     ByteString key = prefix.concat(ByteString.copyFromUtf8(Long.toHexString(lease)));
+    RequestOp create = put(key, value.orElse(ByteString.EMPTY), lease);
+    PutRequest.Builder again = create.getRequestPut().toBuilder().setIgnoreValue(value.isEmpty());
+    RangeRequest.Builder read = RangeRequest.newBuilder().setKey(key).setKeysOnly(true);
     TxnRequest request =
         TxnRequest.newBuilder()
             .addCompare(createdAt(key, 0))
-            .addSuccess(put(key, value, lease))
-            .addFailure(
-                RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key)))
+            .addSuccess(create)
+            .addFailure(RequestOp.newBuilder().setRequestRange(read))
+            .addFailure(RequestOp.newBuilder().setRequestPut(again))
             .build();
     return write(request)
         .thenApply(
             response -> {
-              if (response.getSucceeded()) {
-                return new Place(key, response.getHeader().getRevision(), lease, value, false);
-              }
-              KeyValue found = response.getResponses(0).getResponseRange().getKvs(0);
-              return new Place(key, found.getCreateRevision(), lease, found.getValue(), true);
+              long entered = response.getHeader().getRevision();
+              long created =
+                  response.getSucceeded()
+                      ? entered
+                      : response.getResponses(0).getResponseRange().getKvs(0).getCreateRevision();
+              return new Place(key, created, lease, entered);
             });
   }
 
@@ -111,10 +118,14 @@ final class KeyQueue {
     return write(
         TxnRequest.newBuilder()
             .addCompare(createdAt(place.key(), place.revision()))
-            .addSuccess(
-                RequestOp.newBuilder()
-                    .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(place.key())))
+            .addSuccess(delete(place))
             .build());
+  }
+
+  private static RequestOp delete(Place place) {
+    return RequestOp.newBuilder()
+        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(place.key()))
+        .build();
   }
 
   private static Compare createdAt(ByteString key, long revision) {
@@ -188,9 +199,8 @@ final class KeyQueue {
 
   /**
    * Completes when the key is the oldest one, without a timeout. As in etcd, the key is deleted if
-   * the client cancels the call. The exception is a key that an earlier call created and that
-   * already owns the lock, since its owner may know. Must be called before the service method
-   * returns.
+   * the client cancels the call. See {@link #abandon} for the exceptions. Must be called before the
+   * service method returns.
    */
   CompletableFuture<Place> awaitTurn(StreamObserver<?> client, CompletableFuture<Place> entered) {
     CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -215,18 +225,33 @@ final class KeyQueue {
         });
   }
 
+  /**
+   * Deletes the key, unless another call with its lease may have the lock: a later call has put the
+   * key, or an earlier one created it and it is the oldest. The transaction decides that, since
+   * this member may lag behind.
+   */
   private void abandon(Place place) {
-    if (!place.wasFound() || !isOldest(place)) {
-      leave(place);
-    }
+    Compare.Builder unchanged =
+        Compare.newBuilder()
+            .setKey(place.key())
+            .setTarget(Compare.CompareTarget.MOD)
+            .setModRevision(place.enteredRevision());
+    RequestOp delete =
+        place.enteredRevision() == place.revision() ? delete(place) : deleteUnlessOldest(place);
+    write(TxnRequest.newBuilder().addCompare(unchanged).addSuccess(delete).build());
   }
 
-  private boolean isOldest(Place place) {
-    try {
-      return oldest().filter(oldest -> oldest.getKey().equals(place.key())).isPresent();
-    } catch (KvException | RaftException e) {
-      return true; // unknown: keep the key until its lease expires rather than break a lock
-    }
+  private RequestOp deleteUnlessOldest(Place place) {
+    Compare.Builder noneIsOlder =
+        Compare.newBuilder()
+            .setKey(prefix)
+            .setRangeEnd(all().getRangeEnd())
+            .setTarget(Compare.CompareTarget.CREATE)
+            .setResult(Compare.CompareResult.GREATER)
+            .setCreateRevision(place.revision() - 1);
+    return RequestOp.newBuilder()
+        .setRequestTxn(TxnRequest.newBuilder().addCompare(noneIsOlder).addFailure(delete(place)))
+        .build();
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.multiraft.node.etcd;
 
-import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.lock.LockGrpc;
@@ -12,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvResult;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -31,7 +31,7 @@ final class LockService extends LockGrpc.LockImplBase {
     KeyQueue queue = new KeyQueue(CallContext.GROUP.get(), request.getName(), workers);
     calls.answerWithoutTimeout(
         observer,
-        queue.awaitTurn(observer, queue.enter(request.getLease(), ByteString.EMPTY)),
+        queue.awaitTurn(observer, queue.enter(request.getLease(), Optional.empty())),
         place -> {
           if (!queue.exists(place)) {
             throw Status.UNKNOWN.withDescription("mutex: session is expired").asException();

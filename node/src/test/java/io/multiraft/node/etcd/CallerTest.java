@@ -138,7 +138,7 @@ class CallerTest {
             .call(
                 () ->
                     new KeyQueue(group.endpoint(), ByteString.copyFromUtf8("lock"), Runnable::run));
-    KeyQueue.Place place = queue.enter(5, ByteString.EMPTY).join();
+    KeyQueue.Place place = queue.enter(5, Optional.empty()).join();
     assertThat(queue.awaitPredecessors(place))
         .failsWithin(Duration.ZERO)
         .withThrowableThat()

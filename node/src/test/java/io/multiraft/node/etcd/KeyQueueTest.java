@@ -7,6 +7,7 @@ import io.multiraft.node.etcd.KeyQueue.Place;
 import io.multiraft.node.kv.KvCommand;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ class KeyQueueTest {
       new KeyQueue(group.endpoint(), ByteString.copyFromUtf8("lock"), look -> {});
 
   private Place enter() {
-    return queue.enter(0, ByteString.EMPTY).join();
+    return queue.enter(0, Optional.empty()).join();
   }
 
   @Test
@@ -45,20 +46,58 @@ class KeyQueueTest {
   @Test
   void cancelledRetryKeepsOwnedLock() throws Exception {
     TestObserver<Void> first = new TestObserver<>(answer -> {});
-    Place holder = queue.awaitTurn(first, queue.enter(0, ByteString.EMPTY)).join();
+    Place holder = queue.awaitTurn(first, queue.enter(0, Optional.empty())).join();
 
     TestObserver<Void> again = new TestObserver<>(answer -> {});
-    queue.awaitTurn(again, queue.enter(holder.lease(), ByteString.EMPTY)).join();
+    queue.awaitTurn(again, queue.enter(holder.lease(), Optional.empty())).join();
     again.cancel();
     assertThat(queue.exists(holder)).isTrue();
 
     TestObserver<Void> atOnce = new TestObserver<>(answer -> {});
-    slow.awaitTurn(atOnce, slow.enter(holder.lease(), ByteString.EMPTY));
+    slow.awaitTurn(atOnce, slow.enter(holder.lease(), Optional.empty()));
     atOnce.cancel();
     assertThat(queue.exists(holder)).as("nobody had looked whose turn it is").isTrue();
 
     first.cancel();
-    assertThat(queue.exists(holder)).as("nobody has heard that it has its turn").isFalse();
+    assertThat(queue.exists(holder)).as("later calls have put it").isTrue();
+  }
+
+  @Test
+  void cancelledCallGivesUpItsTurn() throws Exception {
+    TestObserver<Void> client = new TestObserver<>(answer -> {});
+    Place holder = queue.awaitTurn(client, queue.enter(0, Optional.empty())).join();
+    client.cancel();
+    assertThat(queue.exists(holder)).isFalse();
+  }
+
+  @Test
+  void callThatTimedOutLeavesTheLockToItsRetry() {
+    Place place = enter();
+    CompletableFuture<Place> lateAnswer = new CompletableFuture<>();
+    TestObserver<Void> timedOut = new TestObserver<>(answer -> {});
+    queue.awaitTurn(timedOut, lateAnswer);
+    timedOut.cancel();
+    assertThat(
+            queue.awaitTurn(
+                new TestObserver<>(answer -> {}), queue.enter(place.lease(), Optional.empty())))
+        .isCompleted();
+
+    lateAnswer.complete(place);
+
+    assertThat(queue.awaitPredecessors(enter())).as("a second holder").isNotDone();
+  }
+
+  @Test
+  void cancelledRetryOnALaggingMemberKeepsOwnedLock() throws Exception {
+    group.lag();
+    Place holder = enter();
+    TestObserver<Void> again = new TestObserver<>(answer -> {});
+    queue.awaitTurn(again, queue.enter(holder.lease(), Optional.empty()));
+
+    again.cancel();
+
+    group.catchUp();
+    assertThat(queue.exists(holder)).isTrue();
   }
 
   /**
@@ -69,16 +108,28 @@ class KeyQueueTest {
     enter();
     Place abandoned = enter();
     TestObserver<Void> again = new TestObserver<>(answer -> {});
-    queue.awaitTurn(again, queue.enter(abandoned.lease(), ByteString.EMPTY));
+    queue.awaitTurn(again, queue.enter(abandoned.lease(), Optional.empty()));
     assertThat(queue.exists(abandoned)).isTrue();
     again.cancel();
     assertThat(queue.exists(abandoned)).isFalse();
   }
 
   @Test
+  void retryKeepsItsPlaceAndTheValueUnlessItHasOne() throws Exception {
+    ByteString value = ByteString.copyFromUtf8("value");
+    Place first = enter();
+
+    queue.enter(first.lease(), Optional.of(value)).join();
+    Place last = queue.enter(first.lease(), Optional.empty()).join();
+
+    assertThat(last.revision()).isEqualTo(first.revision());
+    assertThat(queue.oldest().orElseThrow().getValue()).isEqualTo(value);
+  }
+
+  @Test
   void refusesImplicitLeaseWhenGroupHasTooMany() {
     group.append(new KvCommand.SetQuota(1).encode()).join();
-    assertThat(queue.enter(0, ByteString.EMPTY))
+    assertThat(queue.enter(0, Optional.empty()))
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withMessageContaining("database space exceeded");
