@@ -4,7 +4,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.WatchResponse;
-import io.grpc.stub.StreamObserver;
+import io.grpc.stub.CallStreamObserver;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.kv.KvRequests;
 import java.util.ArrayList;
@@ -31,11 +31,13 @@ final class WatchSender {
 
   private final GroupEndpoint group;
   private final KeyValueStateMachine store;
-  private final StreamObserver<WatchResponse> client;
-  private long eventBytes;
+  private final CallStreamObserver<WatchResponse> client;
+
+  /** About the size of the events sent since the client was last ready. */
+  private long unreadBytes;
 
   WatchSender(
-      GroupEndpoint group, KeyValueStateMachine store, StreamObserver<WatchResponse> client) {
+      GroupEndpoint group, KeyValueStateMachine store, CallStreamObserver<WatchResponse> client) {
     this.group = group;
     this.store = store;
     this.client = client;
@@ -109,14 +111,17 @@ final class WatchSender {
     return upToRevision;
   }
 
-  /** About the size of all responses with events so far. */
-  long eventBytes() {
-    return eventBytes;
+  /**
+   * Whether more events may be sent. Even a fast client is not ready after 32 KiB, so small
+   * responses share the room that a large one would take.
+   */
+  boolean hasRoom() {
+    return unreadBytes < RESPONSE_BYTES || client.isReady();
   }
 
   private void send(Watch watch, List<Event> events, long upToRevision) {
     watch.sentSinceProgress = true;
-    eventBytes += RESPONSE_OVERHEAD_BYTES;
+    unreadBytes = (client.isReady() ? 0 : unreadBytes) + RESPONSE_OVERHEAD_BYTES;
     List<Event> part = new ArrayList<>();
     int bytes = 0;
     for (Event event : events) {
@@ -129,7 +134,7 @@ final class WatchSender {
         bytes = 0;
       }
       part.add(event);
-      eventBytes += event.getSerializedSize();
+      unreadBytes += event.getSerializedSize();
       bytes += event.getSerializedSize();
     }
     client.onNext(response(watch.id, upToRevision).addAllEvents(part).build());

@@ -425,11 +425,9 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     }
     Map<Watch, List<KeyValue>> matches = WatchSet.newMatches();
     long upTo = synced.match(read.changes(), read.upToRevision(), MAX_MATCHES_PER_RUN, matches);
-    // even a fast client is not ready after 32 KiB, and unsynced watches read the log one by one
-    long maxEventBytes = sender.eventBytes() + (client.isReady() ? WatchSender.RESPONSE_BYTES : 0);
     for (Map.Entry<Watch, List<KeyValue>> match : matches.entrySet()) {
       Watch watch = match.getKey();
-      if (sender.eventBytes() < maxEventBytes || client.isReady()) {
+      if (sender.hasRoom()) {
         watch.nextRevision = sender.events(watch, match.getValue(), upTo) + 1;
       } else {
         // it resumes from here when the client can receive more
@@ -466,7 +464,6 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     if (progressKeys != null
         && unsynced.isEmpty()
         && syncedNextRevision > progressFromRevision
-        && client.isReady()
         && watches.values().stream().allMatch(this::hasReachedStart)) {
       subscription.remove(progressKeys);
       progressKeys = null;

@@ -64,7 +64,7 @@ public final class KeyValueStateMachine implements StateMachine, DescribedState,
   /** Replaced by {@link #restore}, so a read must take it only once. */
   private volatile RevisionStore store = new RevisionStore();
 
-  private final StoreListeners listeners = new StoreListeners(store.revision());
+  private final StoreListeners listeners = new StoreListeners(store.revision(), sweeper::schedule);
 
   private volatile Map<String, Object> standing = describe(Quota.DEFAULT, 0, ClientList.NONE);
   private Quota shownQuota = Quota.DEFAULT;

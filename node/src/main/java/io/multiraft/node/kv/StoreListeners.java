@@ -45,6 +45,9 @@ public final class StoreListeners {
     /** No later revision up to the searched one concerns the listener. */
     private long lastRevision = -1;
 
+    /** A compaction waits until the listener has reached this revision; else 0. */
+    private long awaitedRevision;
+
     private Subscription(Listener listener) {
       this.listener = listener;
     }
@@ -89,6 +92,10 @@ public final class StoreListeners {
       synchronized (StoreListeners.this) {
         nextRevision = Math.max(nextRevision, unread);
         skipTo(searchedRevision + 1);
+        if (awaitedRevision > 0 && nextRevision >= awaitedRevision) {
+          awaitedRevision = 0;
+          onReleased.run();
+        }
         return nextRevision;
       }
     }
@@ -100,15 +107,21 @@ public final class StoreListeners {
       }
     }
 
-    private long neededRevision() {
+    private long neededRevision(long compactedRevision) {
       long unread = listener.nextRevision();
-      return unread == Long.MAX_VALUE ? unread : nextRevision(unread);
+      synchronized (StoreListeners.this) {
+        long needed = unread == Long.MAX_VALUE ? unread : nextRevision(unread);
+        awaitedRevision = needed < compactedRevision ? compactedRevision : 0;
+        return needed;
+      }
     }
 
     /** The listener may still receive a concurrent notification. */
     @Override
     public void close() {
       all.remove(this);
+      nextRevision(Long.MAX_VALUE); // releases what it has not read
+
       List<RangeIndex.Entry<Subscription>> left;
       synchronized (StoreListeners.this) {
         left = List.copyOf(ranges);
@@ -157,6 +170,7 @@ public final class StoreListeners {
 
   private final Set<Subscription> all = ConcurrentHashMap.newKeySet();
   private final RangeIndex<Subscription> index = new RangeIndex<>();
+  private final Runnable onReleased;
 
   /** Listeners were told of the changes up to here. */
   private long searchedRevision;
@@ -169,7 +183,11 @@ public final class StoreListeners {
 
   private volatile boolean closed;
 
-  StoreListeners(long revision) {
+  /**
+   * @param onReleased called when a listener no longer needs compacted changes; must not block
+   */
+  StoreListeners(long revision, Runnable onReleased) {
+    this.onReleased = onReleased;
     searchEndRevision = revision;
     searchedRevision = revision;
   }
@@ -228,7 +246,7 @@ public final class StoreListeners {
   long wakeLagging(long compactedRevision) {
     long oldest = Long.MAX_VALUE;
     for (Subscription subscription : all) {
-      long needed = subscription.neededRevision();
+      long needed = subscription.neededRevision(compactedRevision);
       if (needed < compactedRevision) {
         subscription.listener.advanced();
       }

@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ final class Sweeper {
 
   private final Executor background;
   private final BooleanSupplier step;
-  private boolean scheduled;
+  private final AtomicBoolean scheduled = new AtomicBoolean();
 
   /**
    * @param step frees some versions, and returns whether more can be freed
@@ -59,7 +60,7 @@ final class Sweeper {
   private void sweepInBackground() {
     writer.lock();
     try {
-      scheduled = false;
+      scheduled.set(false);
       sweep();
     } finally {
       writer.unlock();
@@ -67,8 +68,14 @@ final class Sweeper {
   }
 
   private void sweep() {
-    if (step.getAsBoolean() && !scheduled) {
-      scheduled = true;
+    if (step.getAsBoolean()) {
+      schedule();
+    }
+  }
+
+  /** Asks for a step in the background. Any thread. */
+  void schedule() {
+    if (!scheduled.getAndSet(true)) {
       background.execute(this::sweepInBackground);
     }
   }

@@ -3,6 +3,7 @@ package io.multiraft.node.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.CompactionRequest;
@@ -17,6 +18,7 @@ import io.multiraft.node.etcd.transport.RequestMemoryLimit;
 import io.multiraft.node.etcd.transport.StreamLimit;
 import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KvCommand;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -272,18 +274,55 @@ class WatchStreamTest {
 
   @Test
   void slowClientDoesNotBlockCompaction() {
-    TestObserver<WatchResponse> client = new TestObserver<>(answers::add);
-    open(client, KEY);
-    client.setReady(false);
-    applyTogetherWithItsCompaction();
+    open(slowClient, KEY);
+    put(WatchSender.RESPONSE_BYTES);
     take(10);
     put();
-    assertThatThrownBy(() -> group.store.nextChanges(KeyRange.ALL, 2, 100))
-        .hasMessageContaining("compacted");
-    client.setReady(true);
+    put();
     take(10);
-    assertThat(answers).hasSize(2);
-    assertThat(answers.get(1).getCompactRevision()).isEqualTo(3);
+
+    group.append(compaction(4).encode()).join();
+    take(10);
+
+    awaitFreed(3);
+    readSlowly(1);
+    assertThat(answers).map(WatchResponse::getCompactRevision).containsExactly(0L, 4L);
+  }
+
+  @Test
+  void endedStreamDoesNotBlockCompaction() {
+    open(slowClient, KEY);
+    applyTogetherWithItsCompaction();
+    slowClient.cancel();
+    take(10);
+    awaitFreed(2);
+  }
+
+  private void awaitFreed(long revision) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> group.store.nextChanges(KeyRange.ALL, revision, 100))
+                    .hasMessageContaining("compacted"));
+  }
+
+  @Test
+  void clientThatIsALittleBehindGetsCompactedEvents() {
+    open(slowClient, KEY);
+    slowClient.setReady(false);
+    applyTogetherWithItsCompaction();
+    take(10);
+    assertThat(answers).map(WatchResponse::getEventsCount).containsExactly(2);
+  }
+
+  @Test
+  void requestedProgressFollowsEventsThatLeaveNoRoom() {
+    WatchStream stream = open(slowClient, KEY);
+    put(WatchSender.RESPONSE_BYTES);
+    stream.onNext(progressRequest());
+    take(10);
+    assertThat(progress().getHeader().getRevision()).isEqualTo(2);
   }
 
   @Test
@@ -291,12 +330,14 @@ class WatchStreamTest {
     WatchStream stream = open(slowClient, KEY);
     create(stream, watchOf(OTHER));
     create(stream, watchOf(ByteString.copyFromUtf8("quiet")));
-    slowClient.setReady(false);
+    put(WatchSender.RESPONSE_BYTES);
+    take(10);
+    answers.clear();
     put();
     put(OTHER, 0);
     take(10);
 
-    group.append(compaction(3).encode()).join();
+    group.append(compaction(4).encode()).join();
     take(10);
     assertThat(tasks).isEmpty();
     assertThat(answers).isEmpty();

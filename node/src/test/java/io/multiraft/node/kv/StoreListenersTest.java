@@ -17,7 +17,7 @@ class StoreListenersTest {
   private static final int CHANGES = 50_000;
 
   private final RevisionStore store = new RevisionStore();
-  private final StoreListeners listeners = new StoreListeners(store.revision());
+  private final StoreListeners listeners = new StoreListeners(store.revision(), () -> {});
   private final List<String> woken = new ArrayList<>();
 
   @BeforeEach

@@ -98,7 +98,8 @@ final class GatewayCall extends ClientCall.Listener<DynamicMessage> {
           json,
           written -> {
             if (written.isSuccess()) {
-              call.request(1);
+              // not on the event loop: a waiting message is encoded by the thread that asks for it
+              connection.executor().execute(() -> call.request(1));
             }
           });
     } else {
