@@ -89,7 +89,8 @@ record Sheet(
   }
 
   private boolean isPartOfWholeRun() {
-    return !hasLargeValues() && Set.of(Request.PUT, Request.GET, Request.LIST, Request.TXN).contains(request);
+    return !hasLargeValues()
+        && Set.of(Request.PUT, Request.GET, Request.LIST, Request.TXN).contains(request);
   }
 
   private boolean hasLargeValues() {
