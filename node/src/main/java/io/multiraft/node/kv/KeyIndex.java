@@ -69,10 +69,7 @@ final class KeyIndex {
   /** Adds one key or a range to a selection. */
   void select(ByteString key, ByteString rangeEnd, KeySelection selection) {
     if (rangeEnd.isEmpty()) {
-      KeyHistory only = find(key);
-      if (only != null) {
-        selection.add(only);
-      }
+      in(key, rangeEnd).forEach(selection::add);
       return;
     }
     KeyRange range = KeyRange.of(key, rangeEnd);

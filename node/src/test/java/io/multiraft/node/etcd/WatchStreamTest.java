@@ -377,6 +377,10 @@ class WatchStreamTest {
     assertThat(answers).hasSize(10);
     readSlowly(5);
     assertThat(answers).hasSize(12);
+
+    put();
+    take(10);
+    assertThat(answers).as("what was read takes no room").hasSize(24);
   }
 
   @Test

@@ -141,6 +141,16 @@ class ChangeReaderTest {
   }
 
   @Test
+  void readAfterALargeRevisionDoesNotRepeatIt() {
+    change(ascending(0, 1_000).toArray(String[]::new));
+    List<KeyValue> later = new ArrayList<>();
+
+    store.forEachChange(store.nextRevision(), store.revision(), later::add);
+
+    assertThat(later).isEmpty();
+  }
+
+  @Test
   void findsTheSameAsAScanInLargeRevisions() throws KvException {
     Random random = new Random(19);
     List<KeyValue> made = new ArrayList<>();
