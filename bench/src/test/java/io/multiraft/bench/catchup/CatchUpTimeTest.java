@@ -1,0 +1,22 @@
+package io.multiraft.bench.catchup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CatchUpTimeTest {
+  @Test
+  void thirdNodeCatchesUpBySnapshots(@TempDir Path directory) throws Exception {
+    try (CatchUpTime cluster = new CatchUpTime(directory, 10, 1024, Duration.ofMillis(2))) {
+      cluster.start();
+      cluster.measure();
+      for (int group = 1; group <= 10; group++) {
+        cluster.member(3, group).readBarrier().join();
+        assertThat(cluster.member(3, group).status().snapshotIndex()).isPositive();
+      }
+    }
+  }
+}
