@@ -10,8 +10,11 @@ package io.multiraft.node;
  * @param tailBytes approximate limit of their size
  * @param maxTakenAtOnce snapshots that a node takes at a time; other groups wait. Those that its
  *     log asks for count by their expected size if that is below 32 MiB, down to a 64th
- * @param maxSentAtOnce snapshots that a node sends at a time; others are retried later
- * @param maxReceivedAtOnce snapshots that a node receives at a time; other senders retry later
+ * @param maxSentAtOnce snapshots that a node sends at a time; others wait. Once it has begun, one
+ *     of up to 128 KiB counts as a 16th. While some wait, one more may go to a NuRaft server
+ * @param maxReceivedAtOnce snapshots that a node receives at a time, counted likewise; other
+ *     senders wait for a second and then retry later. While some wait, one more may come from a
+ *     NuRaft server or a backup
  * @param distanceGrows whether a group with a large state takes its next snapshot later: when its
  *     log has also grown by the last snapshot's size. Otherwise it may do little else than write
  *     snapshots. No effect with a {@link LogStorage}, whose entries are in memory

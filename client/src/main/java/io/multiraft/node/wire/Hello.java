@@ -66,6 +66,9 @@ public record Hello(
   /** Closes a connection on which it receives a {@link GoAwayFrame}. */
   public static final long CAPABILITY_GO_AWAY = 1 << 10;
 
+  /** Takes further pieces of a snapshot before it has answered the last one. */
+  public static final long CAPABILITY_SNAPSHOT_WINDOW = 1 << 11;
+
   /** All capabilities of this version. */
   public static final long CAPABILITIES =
       CAPABILITY_GROUPS
@@ -76,7 +79,8 @@ public record Hello(
           | CAPABILITY_CLIENTS
           | CAPABILITY_BOOTS
           | CAPABILITY_STATE_HASHES
-          | CAPABILITY_GO_AWAY;
+          | CAPABILITY_GO_AWAY
+          | CAPABILITY_SNAPSHOT_WINDOW;
 
   /** The format that this version writes. */
   public static final int CURRENT_VERSION = 1;

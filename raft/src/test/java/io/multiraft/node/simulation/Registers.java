@@ -30,6 +30,7 @@ class Registers implements StateMachine, UrgentCommands {
   private final TreeMap<Integer, Long> values = new TreeMap<>();
   private final List<Long> applied = new ArrayList<>();
   private long hidden;
+  private int paddingBytes;
   private long lastIndex;
   private LongConsumer onThrow;
 
@@ -110,6 +111,11 @@ class Registers implements StateMachine, UrgentCommands {
     return onThrow == null;
   }
 
+  /** Makes its snapshots so much larger. */
+  void padSnapshots(int bytes) {
+    paddingBytes = bytes;
+  }
+
   /** What nobody can read changes. */
   void spoil() {
     hidden++;
@@ -148,6 +154,7 @@ class Registers implements StateMachine, UrgentCommands {
         for (long value : keptApplied) {
           data.writeLong(value);
         }
+        data.write(new byte[paddingBytes]);
         data.flush();
       }
 
@@ -167,6 +174,7 @@ class Registers implements StateMachine, UrgentCommands {
     for (int left = data.readInt(); left > 0; left--) {
       applied.add(data.readLong());
     }
+    data.readAllBytes(); // the padding
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.log.snapshot.PartialSnapshot;
 import io.multiraft.node.log.snapshot.SnapshotDamagedException;
-import io.multiraft.node.log.snapshot.StoredSnapshot;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.SnapshotMeta;
@@ -17,7 +16,10 @@ import io.multiraft.node.wire.SnapshotInfo;
 import io.multiraft.node.wire.SnapshotSyncRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -31,6 +33,25 @@ public final class SnapshotReceiver {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
   private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final byte[] FINISHED = {0};
+
+  /** A sender that gives up does not say so. Its file stays longer than its permit. */
+  private static final long IDLE_PERMIT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** A request that waits for a permit here holds one of its sender. */
+  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** Keeps thousands of groups from failing each second, as on a full disk. */
+  private static final int FAILURE_PAUSE_MILLIS = 500;
+
+  /** A window, and what is left of one from before a lost connection. */
+  private static final int MAX_UNANSWERED = 2 * SendWindow.MAX_PIECES;
+
+  /** A request that has no response yet. */
+  private record Received(RequestFrame request, SnapshotSyncRequest piece, Responder responder) {
+    void refuse(ResultCode code) {
+      responder.respond(ResponseFrame.refusal(request, code));
+    }
+  }
 
   /** Responds to a request once the resulting state of the core is durable. */
   public interface DurableResponder {
@@ -104,6 +125,7 @@ public final class SnapshotReceiver {
             && info.lastLogIndex() > 0
             && info.lastLogTerm() > 0
             && info.config().logIndex() <= info.lastLogIndex()
+            && piece.data().length <= SendWindow.PIECE_BYTES
             && piece.offset() >= 0
             && end >= 0
             && end <= info.sizeBytes()
@@ -138,26 +160,26 @@ public final class SnapshotReceiver {
     if (current != null && !current.isOf(request, piece.snapshot())) {
       current.end();
     }
-    if (current == null && !stopped && context.receiving().tryAcquire()) {
-      current = new Transfer(request, piece.snapshot());
-      LOG.info("{}: receiving snapshot at index {}", group, piece.snapshot().lastLogIndex());
-      loop.markWaiting(group);
-    }
-    Transfer transfer = current;
-    if (transfer == null || transfer.busy) {
-      responder.respond(ResponseFrame.refusal(request, ResultCode.BUSY));
+    if (current == null && piece.offset() > 0) { // left over from a transfer that has ended
+      responder.respond(answer(request, true, 0));
       return;
     }
-    transfer.busy = true;
-    transfer.lastHeardNanos = loop.nanoTime();
-    context.pools().longTasks().execute(() -> transfer.write(request, piece, responder));
+    if (current == null && !stopped) {
+      current = new Transfer(request, piece.snapshot());
+      loop.markWaiting(group);
+    }
+    Received received = new Received(request.withoutEntries(), piece, responder);
+    if (current == null || current.unanswered.size() >= MAX_UNANSWERED) {
+      received.refuse(ResultCode.BUSY);
+    } else {
+      current.add(received);
+    }
   }
 
   /** Aborts a transfer that is obsolete or has stalled; returns whether one is in progress. */
   public boolean expire(long nowNanos) {
-    if (current != null && !current.busy && current.isObsolete(nowNanos)) {
-      LOG.info("{}: aborting transfer of a snapshot that is obsolete or has stalled", group);
-      current.end();
+    if (current != null && !current.busy) {
+      current.expire(nowNanos);
     }
     return current != null;
   }
@@ -174,6 +196,9 @@ public final class SnapshotReceiver {
     private final int sourceId;
     private final long term;
     private final SnapshotInfo info;
+    private final TransferPermit permit =
+        new TransferPermit(context.receiving(), action -> loop.execute(group, action));
+    private final Queue<Received> unanswered = new ArrayDeque<>();
     private PartialSnapshot partial;
     private boolean busy;
     private boolean ended;
@@ -200,10 +225,46 @@ public final class SnapshotReceiver {
           || nowNanos - lastHeardNanos > IDLE_NANOS;
     }
 
+    void expire(long nowNanos) {
+      if (isObsolete(nowNanos)) {
+        LOG.info("{}: aborting transfer of a snapshot that is obsolete or has stalled", group);
+        end();
+      } else if (nowNanos - lastHeardNanos
+          > (permit.isWaiting() ? MAX_WAIT_NANOS : IDLE_PERMIT_NANOS)) {
+        permit.release();
+        refuseAll(ResultCode.BUSY);
+      }
+    }
+
+    void add(Received received) {
+      unanswered.add(received);
+      lastHeardNanos = loop.nanoTime();
+      if (permit.isHeld()) {
+        writeUnanswered();
+      } else if (!permit.isWaiting()) {
+        permit.acquire("", info.sizeBytes(), this::writeUnanswered);
+      }
+    }
+
+    private void writeUnanswered() {
+      if (!busy && !unanswered.isEmpty()) {
+        busy = true;
+        List<Received> batch = List.copyOf(unanswered);
+        context.pools().longTasks().execute(() -> write(batch));
+      }
+    }
+
+    private void refuseAll(ResultCode code) {
+      while (!unanswered.isEmpty()) {
+        unanswered.remove().refuse(code);
+      }
+    }
+
     /** Not on the loop; one at a time. */
-    void write(RequestFrame request, SnapshotSyncRequest piece, Responder responder) {
+    private void write(List<Received> batch) {
       try {
         if (partial == null) {
+          LOG.info("{}: receiving snapshot at index {}", group, info.lastLogIndex());
           partial =
               context
                   .store()
@@ -217,36 +278,42 @@ public final class SnapshotReceiver {
             throw new IOException("the replica has stopped");
           }
         }
-        partial.append(piece.offset(), ByteBuffer.wrap(piece.data()));
-        long received = partial.receivedBytes();
-        if (piece.done() && received == info.sizeBytes()) {
-          StoredSnapshot stored = partial.commit();
-          SnapshotMeta meta = stored.meta();
-          loop.execute(group, () -> finished(request, meta, responder));
-        } else {
-          loop.execute(group, () -> written(request, received, responder));
+        for (Received next : batch) {
+          partial.append(next.piece().offset(), ByteBuffer.wrap(next.piece().data()));
+          long receivedBytes = partial.receivedBytes();
+          if (next.piece().done() && receivedBytes == info.sizeBytes()) {
+            SnapshotMeta meta = partial.commit().meta();
+            loop.execute(group, () -> finished(meta));
+            return;
+          }
+          loop.execute(group, () -> stored(receivedBytes));
         }
+        loop.execute(group, this::written);
       } catch (IOException | IllegalStateException e) {
-        loop.execute(group, () -> failed(request, e, responder));
+        loop.execute(group, () -> failed(e));
       }
     }
 
-    private void written(RequestFrame request, long received, Responder responder) {
+    private void stored(long receivedBytes) {
+      if (!ended) {
+        Received oldest = unanswered.remove();
+        oldest.responder().respond(answer(oldest.request(), true, receivedBytes));
+      }
+    }
+
+    private void written() {
       busy = false;
+      lastHeardNanos = loop.nanoTime();
       if (ended) {
         abort();
-        responder.respond(ResponseFrame.refusal(request, ResultCode.BUSY));
       } else {
-        responder.respond(answer(request, true, received));
+        writeUnanswered();
       }
     }
 
-    private void finished(RequestFrame request, SnapshotMeta meta, Responder responder) {
+    private void finished(SnapshotMeta meta) {
       busy = false;
-      boolean given = !ended;
-      end();
-      if (stopped || !given) {
-        responder.respond(ResponseFrame.refusal(request, ResultCode.BUSY));
+      if (ended) {
         return;
       }
       if (core.installSnapshot(sourceId, term, meta, loop.nanoTime())) {
@@ -254,10 +321,15 @@ public final class SnapshotReceiver {
         saved.add(meta);
       }
       loop.markDirty(group);
-      responder.respond(answer(request, true, info.sizeBytes()).withContext(FINISHED));
+      for (Received open : unanswered) { // the sender may have asked again on a new connection
+        open.responder()
+            .respond(answer(open.request(), true, info.sizeBytes()).withContext(FINISHED));
+      }
+      unanswered.clear();
+      end();
     }
 
-    private void failed(RequestFrame request, Exception why, Responder responder) {
+    private void failed(Exception why) {
       busy = false;
       LOG.warn(
           "{}: failed to receive snapshot at index {}: {}",
@@ -266,20 +338,27 @@ public final class SnapshotReceiver {
           why.toString());
       if (ended) {
         abort();
+      } else if (why instanceof SnapshotDamagedException) {
+        refuseAll(ResultCode.DAMAGED);
+        end();
+      } else {
+        close();
+        loop.eventLoop().schedule(permit::release, FAILURE_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       }
-      end();
-      ResultCode code =
-          why instanceof SnapshotDamagedException ? ResultCode.DAMAGED : ResultCode.BUSY;
-      responder.respond(ResponseFrame.refusal(request, code));
     }
 
     void end() {
+      permit.release();
+      close();
+    }
+
+    private void close() {
       if (!ended) {
         ended = true;
         if (current == this) {
           current = null;
         }
-        context.receiving().release();
+        refuseAll(ResultCode.BUSY);
         if (!busy) {
           abort();
         }

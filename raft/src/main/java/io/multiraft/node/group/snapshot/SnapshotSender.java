@@ -10,6 +10,7 @@ import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.raft.core.SnapshotMeta;
+import io.multiraft.node.wire.Hello;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
@@ -18,23 +19,25 @@ import io.multiraft.node.wire.SnapshotInfo;
 import io.multiraft.node.wire.SnapshotSyncRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the leader's snapshots to followers that need it (wire protocol, section 12.4). One chunk
- * at a time bounds memory and adapts to the receiver's disk; after a lost connection the transfer
+ * Sends the leader's snapshots to followers that need it (wire protocol, section 12.4). A {@link
+ * SendWindow} bounds memory and adapts to the receiver's disk; after a lost connection the transfer
  * resumes where it stopped. Used on the group's event loop.
  */
 public final class SnapshotSender {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
-  static final int PIECE_BYTES = 128 << 10;
   private static final int MAX_TRIES_WITHOUT_PROGRESS = 5;
   private static final int FIRST_RETRY_MILLIS = 100;
 
@@ -57,6 +60,12 @@ public final class SnapshotSender {
   private final NuRaftSender toNuRaftPeer;
   private final SnapshotResources context;
   private final Map<Integer, Transfer> underWay = new HashMap<>();
+
+  /** The followers whose transfer waits for its turn, by server id. */
+  private final Map<Integer, TransferPermit> waiting = new HashMap<>(0);
+
+  /** The followers whose last transfer failed after they had stored a part, by server id. */
+  private final Set<Integer> interrupted = new HashSet<>(0);
 
   /** The snapshot last offered to each follower, by server id. */
   private final Map<Integer, SnapshotMeta> offered = new HashMap<>(0);
@@ -82,38 +91,77 @@ public final class SnapshotSender {
     this.context = context;
   }
 
-  /**
-   * Sends a snapshot to a follower: if possible the one it was offered before, which it may have in
-   * part or be installing, otherwise the newest.
-   */
+  /** Sends a snapshot to a follower, after those that other groups wait to send. */
   public void sendTo(int serverId) {
     Transfer before = underWay.get(serverId);
     if (before != null) {
       before.end(); // from an earlier term
     }
+    Optional<SnapshotMeta> snapshot = choose(serverId);
+    if (snapshot.isEmpty()) {
+      return;
+    }
+    Optional<ServerConfig> peer = core.config().server(serverId);
+    if (peer.filter(server -> NodeRef.fromAux(server.aux()).isEmpty()).isPresent()) {
+      offered.put(serverId, snapshot.get());
+      toNuRaftPeer.send(peer.get(), snapshot.get(), () -> replace(snapshot.get()));
+    } else if (!stopped && !waiting.containsKey(serverId)) {
+      TransferPermit permit =
+          new TransferPermit(context.sending(), action -> loop.execute(group, action));
+      waiting.put(serverId, permit);
+      permit.acquire(lane(serverId), Long.MAX_VALUE, () -> granted(serverId));
+    }
+  }
+
+  /**
+   * Returns the snapshot that the follower was offered before, which it may have in part or be
+   * installing, otherwise the newest. If there is none, one is taken, and the core asks again.
+   */
+  private Optional<SnapshotMeta> choose(int serverId) {
     Optional<SnapshotMeta> snapshot =
         Optional.ofNullable(offered.get(serverId))
             .filter(saved::isSendable)
             .or(saved::newestSnapshot);
-    if (snapshot.isEmpty()) {
+    if (snapshot.isPresent()) {
+      laggingFollowers.track(serverId, snapshot.get().index());
+    } else {
       creator.takeFor(serverId);
-      core.snapshotFailed(serverId, loop.nanoTime()); // until it is written
-      return;
+      retryLater(serverId);
     }
-    SnapshotMeta meta = snapshot.get();
-    offered.put(serverId, meta);
-    laggingFollowers.track(serverId, meta.index());
+    return snapshot;
+  }
+
+  /**
+   * Nodes take turns, so that one that refuses does not hold up the others. So do interrupted
+   * transfers, whose receivers keep the part that they have for a limited time.
+   */
+  private String lane(int serverId) {
+    return interrupted.remove(serverId)
+        ? "interrupted"
+        : core.config().server(serverId).map(ServerConfig::endpoint).orElse("");
+  }
+
+  private void retryLater(int serverId) {
+    core.snapshotFailed(serverId, loop.nanoTime());
+    loop.markDirty(group);
+  }
+
+  /** The wait may have been long: the follower may be down now, or a newer snapshot exist. */
+  private void granted(int serverId) {
+    TransferPermit permit = waiting.remove(serverId);
     Optional<ServerConfig> peer = core.config().server(serverId);
-    if (peer.filter(server -> NodeRef.fromAux(server.aux()).isEmpty()).isPresent()) {
-      toNuRaftPeer.send(peer.get(), meta, () -> replace(meta));
-      return;
+    if (peer.isPresent() && core.awaitsSnapshot(serverId)) {
+      choose(serverId).ifPresentOrElse(meta -> start(peer.get(), meta, permit), permit::release);
+    } else {
+      permit.release();
+      retryLater(serverId);
     }
-    if (peer.isEmpty() || !context.sending().tryAcquire()) {
-      core.snapshotFailed(serverId, loop.nanoTime());
-      return;
-    }
-    Transfer transfer = new Transfer(peer.get(), meta);
-    underWay.put(serverId, transfer);
+  }
+
+  private void start(ServerConfig peer, SnapshotMeta meta, TransferPermit permit) {
+    Transfer transfer = new Transfer(peer, meta, permit);
+    offered.put(peer.serverId(), meta);
+    underWay.put(peer.serverId(), transfer);
     loop.markWaiting(group);
     context.pools().longTasks().execute(() -> transfer.open(saved.file(meta)));
   }
@@ -142,6 +190,8 @@ public final class SnapshotSender {
   /** Ends all transfers. */
   public void stop() {
     stopped = true;
+    waiting.values().forEach(TransferPermit::release);
+    waiting.clear();
     List.copyOf(underWay.values()).forEach(Transfer::end);
   }
 
@@ -162,9 +212,10 @@ public final class SnapshotSender {
   }
 
   /** Transfer of one snapshot to one follower. */
-  private final class Transfer implements PeerResponse {
+  private final class Transfer {
     private final ServerConfig peer;
     private final SnapshotMeta meta;
+    private final TransferPermit permit;
     private final long term = core.term();
     private StoredSnapshot.Raw file;
     private long fileBytes;
@@ -173,7 +224,17 @@ public final class SnapshotSender {
     private boolean reading;
     private boolean ended;
 
-    Transfer(ServerConfig peer, SnapshotMeta meta) {
+    /** Null until the follower has accepted the snapshot. */
+    private SendWindow window;
+
+    /** Rises when the requests on their way no longer count. */
+    private int attempt;
+
+    /** Whether the offset to continue from is unknown. */
+    private boolean asking = true;
+
+    Transfer(ServerConfig peer, SnapshotMeta meta, TransferPermit permit) {
+      this.permit = permit;
       this.peer = peer;
       this.meta = meta;
       this.reading = true;
@@ -211,11 +272,7 @@ public final class SnapshotSender {
               replace(meta);
               failed("cannot open it: " + why);
             } else {
-              LOG.info(
-                  "{}: sending snapshot at index {} to server {}",
-                  group,
-                  meta.index(),
-                  peer.serverId());
+              permit.shrink(bytes);
               runIfCurrent(this, this::requestOffset);
             }
           });
@@ -226,24 +283,31 @@ public final class SnapshotSender {
       send(new byte[0], 0, false);
     }
 
-    private void sendPiece() {
-      int length = (int) Math.min(PIECE_BYTES, fileBytes - offset);
-      if (length == 0) { // all bytes have arrived, but the end was not marked
-        send(new byte[0], offset, true);
+    private void fillWindow() {
+      if (reading || asking) {
         return;
       }
-      long from = offset;
-      reading = true;
-      context.pools().longTasks().execute(() -> read(from, new byte[length]));
+      long from = window.nextOffset();
+      int bytes = window.take();
+      int of = attempt;
+      if (bytes > 0) {
+        reading = true;
+        context.pools().longTasks().execute(() -> read(of, from, from + bytes));
+      }
     }
 
     /** Not on the loop. */
-    private void read(long from, byte[] piece) {
+    private void read(int ofAttempt, long from, long to) {
+      List<byte[]> pieces = new ArrayList<>();
       IOException failure = null;
       try {
-        int count = file.read(ByteBuffer.wrap(piece), from);
-        if (count != piece.length) {
-          throw new IOException("the file ends at offset " + (from + Math.max(0, count)));
+        for (long at = from; at < to; at += SendWindow.PIECE_BYTES) {
+          byte[] piece = new byte[(int) Math.min(SendWindow.PIECE_BYTES, to - at)];
+          int count = file.read(ByteBuffer.wrap(piece), at);
+          if (count != piece.length) {
+            throw new IOException("the file ends at offset " + (at + Math.max(0, count)));
+          }
+          pieces.add(piece);
         }
       } catch (IOException e) {
         failure = e;
@@ -259,9 +323,18 @@ public final class SnapshotSender {
               replace(meta);
               failed("cannot read it: " + why);
             } else {
-              runIfCurrent(this, () -> send(piece, from, from + piece.length == fileBytes));
+              runIfCurrent(this, () -> sendPieces(ofAttempt == attempt ? pieces : List.of(), from));
             }
           });
+    }
+
+    private void sendPieces(List<byte[]> pieces, long from) {
+      long at = from;
+      for (byte[] piece : pieces) {
+        send(piece, at, at + piece.length == fileBytes);
+        at += piece.length;
+      }
+      fillWindow();
     }
 
     private void send(byte[] data, long from, boolean done) {
@@ -281,18 +354,52 @@ public final class SnapshotSender {
               List.of(entry));
       context
           .peers()
-          .send(peer.endpoint(), NodeRef.fromAux(peer.aux()), group.groupId(), request, this);
+          .send(
+              peer.endpoint(),
+              NodeRef.fromAux(peer.aux()),
+              group.groupId(),
+              request,
+              new Sent(from + data.length));
     }
 
-    @Override
-    public void onResponse(ResponseFrame response) {
-      onLoop(this, () -> handleResponse(response));
+    /** A request on its way. */
+    private final class Sent implements PeerResponse {
+      private final int ofAttempt = attempt;
+      private final long sentNanos = loop.nanoTime();
+      private final long endOffset;
+
+      Sent(long endOffset) {
+        this.endOffset = endOffset;
+      }
+
+      @Override
+      public void onResponse(ResponseFrame response) {
+        ifCounted(() -> handleResponse(response, this));
+      }
+
+      @Override
+      public void onFailure(boolean surelyNotSent) {
+        ifCounted(Transfer.this::retry);
+      }
+
+      private void ifCounted(Runnable action) {
+        onLoop(
+            Transfer.this,
+            () -> {
+              if (ofAttempt == attempt) {
+                action.run();
+              }
+            });
+      }
     }
 
-    private void handleResponse(ResponseFrame response) {
+    private void handleResponse(ResponseFrame response, Sent request) {
       if (ResultCode.DAMAGED.equals(response.resultCode())) {
         replace(meta);
         failed("it is damaged");
+      } else if (window == null && ResultCode.BUSY.equals(response.resultCode())) {
+        end(); // not logged: thousands of groups may get this answer each second
+        retryLater(peer.serverId());
       } else if (response.isRefusal()) {
         failed("the follower responded with " + response.resultCode());
       } else if (response.context().length > 0) {
@@ -307,11 +414,11 @@ public final class SnapshotSender {
       } else if (!response.accepted() || response.nextIndex() > fileBytes) {
         failed("the follower rejected it");
       } else {
-        progress(response.nextIndex());
+        progress(response.nextIndex(), request);
       }
     }
 
-    private void progress(long wanted) {
+    private void progress(long wanted, Sent request) {
       if (wanted > offset) {
         triesLeft = MAX_TRIES_WITHOUT_PROGRESS;
       } else if (wanted < offset || wanted > 0) {
@@ -322,17 +429,33 @@ public final class SnapshotSender {
         failed("the follower makes no progress at offset " + wanted);
       } else if (!saved.logContinuesAfter(meta.index())) {
         failed("the entries after it have been compacted");
+      } else if (asking || wanted != request.endOffset || wanted == fileBytes) {
+        continueAt(wanted);
       } else {
-        sendPiece();
+        window.stored(wanted, loop.nanoTime() - request.sentNanos);
+        fillWindow();
       }
     }
 
-    @Override
-    public void onFailure(boolean surelyNotSent) {
-      onLoop(this, this::retry);
+    private void continueAt(long wanted) {
+      if (window == null) {
+        LOG.info(
+            "{}: sending snapshot at index {} to server {}", group, meta.index(), peer.serverId());
+      }
+      boolean queuesPieces = context.peers().can(peer.endpoint(), Hello.CAPABILITY_SNAPSHOT_WINDOW);
+      window = new SendWindow(wanted, fileBytes, queuesPieces ? SendWindow.MAX_PIECES : 1);
+      attempt++;
+      asking = false;
+      if (wanted == fileBytes) { // all bytes have arrived, but the end was not marked
+        send(new byte[0], wanted, true);
+      } else {
+        fillWindow();
+      }
     }
 
     private void retry() {
+      attempt++;
+      asking = true;
       if (--triesLeft <= 0) {
         failed("the connection failed repeatedly");
         return;
@@ -349,16 +472,18 @@ public final class SnapshotSender {
           meta.index(),
           peer.serverId(),
           why);
+      if (offset > 0) {
+        interrupted.add(peer.serverId());
+      }
       end();
-      core.snapshotFailed(peer.serverId(), loop.nanoTime());
-      loop.markDirty(group);
+      retryLater(peer.serverId());
     }
 
     void end() {
       if (!ended) {
         ended = true;
         underWay.remove(peer.serverId(), this);
-        context.sending().release();
+        permit.release();
         if (!reading) {
           closeFile();
         }

@@ -72,7 +72,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   private RaftFrameDecoder decoder;
   private volatile Optional<NodeRef> peer = Optional.empty();
   private volatile boolean refused;
-  private Hello peerHello;
+  private volatile Hello peerHello;
   private Optional<Identity.Node> certified = Optional.empty();
   private long lastHeardNanos;
 
@@ -393,6 +393,12 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   /** Returns the connected node; empty for a NuRaft server and while disconnected. Any thread. */
   Optional<NodeRef> peer() {
     return peer;
+  }
+
+  /** Whether the node that was last connected has a capability. Any thread. */
+  boolean can(long capability) {
+    Hello hello = peerHello;
+    return hello != null && hello.can(capability);
   }
 
   /** Whether nothing listened at the endpoint in the last attempt to connect. Any thread. */

@@ -80,6 +80,12 @@ public final class PeerConnections implements AutoCloseable {
     return connection == null ? Optional.empty() : connection.peer();
   }
 
+  /** Whether the node that was last connected at this endpoint has a capability. */
+  public boolean can(String endpoint, long capability) {
+    OutgoingRaftConnection connection = byEndpoint.get(endpoint);
+    return connection != null && connection.can(capability);
+  }
+
   /** Whether nothing listened at this endpoint in the last attempt to connect. */
   public boolean isRefused(String endpoint) {
     OutgoingRaftConnection connection = byEndpoint.get(endpoint);

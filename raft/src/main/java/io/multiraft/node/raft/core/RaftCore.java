@@ -286,6 +286,11 @@ public final class RaftCore {
     }
   }
 
+  /** Whether this member leads, and that follower answers and needs a snapshot. */
+  public boolean awaitsSnapshot(int serverId) {
+    return raft.leadership() != null && raft.leadership().replication().awaitsSnapshot(serverId);
+  }
+
   /**
    * Decides about a snapshot that a leader sends; call this for each chunk. It counts as a
    * heartbeat and may raise the term, so a Ready may follow; answer the chunk once that is durable.

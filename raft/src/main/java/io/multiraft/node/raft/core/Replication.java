@@ -187,6 +187,11 @@ final class Replication {
     }
   }
 
+  boolean awaitsSnapshot(int serverId) {
+    Progress peer = peer(serverId);
+    return peer != null && peer.isInSnapshot() && !peer.isRemoved() && isLive(serverId);
+  }
+
   void snapshotSent(int serverId, long index) {
     Progress peer = peer(serverId);
     if (peer != null) {

@@ -76,7 +76,7 @@ public final class ReplicaInspector {
     AsyncSemaphore sending =
         ((ReplicaContext) CONTEXT.get((LocalRaftServer) member)).snapshots().sending();
     int free = 0;
-    while (sending.tryAcquire()) {
+    while (sending.tryAcquire(AsyncSemaphore.SHARES)) {
       free++;
     }
     IntStream.range(0, free).forEach(each -> sending.release());
