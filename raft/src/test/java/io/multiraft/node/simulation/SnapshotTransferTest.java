@@ -186,4 +186,42 @@ class SnapshotTransferTest {
     assertThat(tries).hasValue(2);
     assertThat(caughtUp()).isEqualTo(1);
   }
+
+  @Test
+  void fullDiskRefusesFewOffersEachSecond() throws IOException {
+    lag(20, 6);
+    nodes.nodes.get(3).shortOfSpace(true);
+    restart(10);
+    assertThat(responses).hasSizeBetween(1, 7 * PERMITS).allMatch(ResponseFrame::isRefusal);
+
+    nodes.nodes.get(3).shortOfSpace(false);
+    nodes.idle(200);
+    assertThat(caughtUp()).isEqualTo(20);
+  }
+
+  @Test
+  void interruptedTransferOvertakesThoseThatHaveNotBegun() throws IOException {
+    lag(12, 10);
+    lost =
+        request -> {
+          if (piece(request) > 0) {
+            nodes.nodes.get(3).shortOfSpace(true);
+          }
+          return false;
+        };
+    restart(0);
+    long end = nodes.world.nowNanos() + 10 * ThreeNodes.ELECTION_NANOS;
+    while (responses.stream().noneMatch(ResponseFrame::isRefusal)) {
+      assertThat(nodes.world.step(end)).as("the disk fills").isTrue();
+    }
+    int interrupted = responses.get(responses.size() - 1).groupId();
+    lost = request -> false;
+    nodes.nodes.get(3).shortOfSpace(false);
+    nodes.idle(200);
+
+    assertThat(caughtUp()).isEqualTo(12);
+    assertThat(responses.stream().filter(finished -> finished.context().length > 0).limit(7))
+        .extracting(ResponseFrame::groupId)
+        .contains(interrupted);
+  }
 }

@@ -2,7 +2,6 @@ package io.multiraft.node.group.snapshot;
 
 import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.loop.ReplicaHandle;
-import io.multiraft.node.log.snapshot.StoredSnapshot;
 import io.multiraft.node.port.shared.PeerResponse;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.NodeRef;
@@ -18,8 +17,6 @@ import io.multiraft.node.wire.ResultCode;
 import io.multiraft.node.wire.SnapshotInfo;
 import io.multiraft.node.wire.SnapshotSyncRequest;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -163,7 +160,7 @@ public final class SnapshotSender {
     offered.put(peer.serverId(), meta);
     underWay.put(peer.serverId(), transfer);
     loop.markWaiting(group);
-    context.pools().longTasks().execute(() -> transfer.open(saved.file(meta)));
+    transfer.file.open(saved.file(meta), transfer::opened);
   }
 
   /** Stops offering a damaged or unreadable snapshot again; takes a new one if it is the newest. */
@@ -217,11 +214,12 @@ public final class SnapshotSender {
     private final SnapshotMeta meta;
     private final TransferPermit permit;
     private final long term = core.term();
-    private StoredSnapshot.Raw file;
+    private final PieceReader file =
+        new PieceReader(
+            context.pools().longTasks(), action -> loop.execute(group, action), this::unreadable);
     private long fileBytes;
     private long offset;
     private int triesLeft = MAX_TRIES_WITHOUT_PROGRESS;
-    private boolean reading;
     private boolean ended;
 
     /** Null until the follower has accepted the snapshot. */
@@ -237,7 +235,6 @@ public final class SnapshotSender {
       this.permit = permit;
       this.peer = peer;
       this.meta = meta;
-      this.reading = true;
     }
 
     boolean isObsolete() {
@@ -246,36 +243,15 @@ public final class SnapshotSender {
           || core.config().server(peer.serverId()).isEmpty();
     }
 
-    /** Not on the loop. */
-    void open(StoredSnapshot stored) {
-      StoredSnapshot.Raw opened = null;
-      long size = 0;
-      IOException failure = null;
-      try {
-        opened = stored.openRaw();
-        size = opened.fileBytes();
-      } catch (IOException e) {
-        failure = e;
-      }
-      StoredSnapshot.Raw known = opened;
-      long bytes = size;
-      IOException why = failure;
-      loop.execute(
-          group,
-          () -> {
-            reading = false;
-            file = known;
-            fileBytes = bytes;
-            if (ended) {
-              closeFile();
-            } else if (why != null) {
-              replace(meta);
-              failed("cannot open it: " + why);
-            } else {
-              permit.shrink(bytes);
-              runIfCurrent(this, this::requestOffset);
-            }
-          });
+    private void opened(long bytes) {
+      fileBytes = bytes;
+      permit.shrink(bytes);
+      runIfCurrent(this, this::requestOffset);
+    }
+
+    private void unreadable(IOException why) {
+      replace(meta);
+      failed("cannot read it: " + why);
     }
 
     /** Asks the follower for the offset to continue from. */
@@ -284,48 +260,20 @@ public final class SnapshotSender {
     }
 
     private void fillWindow() {
-      if (reading || asking) {
+      if (file.isBusy() || asking) {
         return;
       }
       long from = window.nextOffset();
       int bytes = window.take();
-      int of = attempt;
+      int ofAttempt = attempt;
       if (bytes > 0) {
-        reading = true;
-        context.pools().longTasks().execute(() -> read(of, from, from + bytes));
+        file.read(
+            from,
+            bytes,
+            pieces ->
+                runIfCurrent(
+                    this, () -> sendPieces(ofAttempt == attempt ? pieces : List.of(), from)));
       }
-    }
-
-    /** Not on the loop. */
-    private void read(int ofAttempt, long from, long to) {
-      List<byte[]> pieces = new ArrayList<>();
-      IOException failure = null;
-      try {
-        for (long at = from; at < to; at += SendWindow.PIECE_BYTES) {
-          byte[] piece = new byte[(int) Math.min(SendWindow.PIECE_BYTES, to - at)];
-          int count = file.read(ByteBuffer.wrap(piece), at);
-          if (count != piece.length) {
-            throw new IOException("the file ends at offset " + (at + Math.max(0, count)));
-          }
-          pieces.add(piece);
-        }
-      } catch (IOException e) {
-        failure = e;
-      }
-      IOException why = failure;
-      loop.execute(
-          group,
-          () -> {
-            reading = false;
-            if (ended) {
-              closeFile();
-            } else if (why != null) {
-              replace(meta);
-              failed("cannot read it: " + why);
-            } else {
-              runIfCurrent(this, () -> sendPieces(ofAttempt == attempt ? pieces : List.of(), from));
-            }
-          });
     }
 
     private void sendPieces(List<byte[]> pieces, long from) {
@@ -484,26 +432,8 @@ public final class SnapshotSender {
         ended = true;
         underWay.remove(peer.serverId(), this);
         permit.release();
-        if (!reading) {
-          closeFile();
-        }
+        file.close();
       }
-    }
-
-    private void closeFile() {
-      StoredSnapshot.Raw open = file;
-      file = null;
-      if (open != null) {
-        context.pools().longTasks().execute(() -> closeQuietly(open));
-      }
-    }
-  }
-
-  private static void closeQuietly(StoredSnapshot.Raw file) {
-    try {
-      file.close();
-    } catch (IOException e) {
-      LOG.debug("Failed to close a snapshot file", e);
     }
   }
 }
