@@ -184,6 +184,10 @@ class SnapshotTransferTest {
     lost = request -> piece(request) == 10 && tries.incrementAndGet() == 1;
     restart(5);
     assertThat(tries).hasValue(2);
+    assertThat(requests)
+        .as("no second offer")
+        .filteredOn(request -> piece(request) == 0)
+        .hasSize(2);
     assertThat(caughtUp()).isEqualTo(1);
   }
 
