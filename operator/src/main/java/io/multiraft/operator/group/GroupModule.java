@@ -118,12 +118,13 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
     this.leaderBalance =
         new LeaderBalanceStep(
             access.api(),
-            access.observer(),
+            access.observer()::views,
             access.token(),
             index,
             onNodes,
             balancer,
-            config.timings().balanceAfter());
+            config.timings().balanceAfter(),
+            System::nanoTime);
     this.reconciler = reconciler(backups, onNodeWork);
   }
 

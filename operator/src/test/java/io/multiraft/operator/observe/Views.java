@@ -36,6 +36,11 @@ public final class Views {
     return view;
   }
 
+  /** The node shows a new or changed group. */
+  public static void show(NodeView view, GroupDocument group) {
+    view.put(group);
+  }
+
   /** Of a node that does not answer. */
   public static NodeView lost(int nodeId) {
     return lost(nodeId, List.of());

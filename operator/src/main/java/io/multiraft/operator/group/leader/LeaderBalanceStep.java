@@ -17,7 +17,6 @@ import io.multiraft.operator.group.model.GroupIndex;
 import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.kubernetes.Names;
 import io.multiraft.operator.observe.ClusterKey;
-import io.multiraft.operator.observe.NodeObserver;
 import io.multiraft.operator.observe.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,39 +29,50 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Moves leaders: to the nodes that groups prefer, and so that nodes lead as many each. Only while
- * the cluster has been calm for a while, a few at a time, and no group twice in a short time.
+ * the cluster has been calm for a while, a batch at a time, and no group twice in a short time.
  * Thread-safe.
  */
 public final class LeaderBalanceStep implements LeaderBalance {
   private static final Logger log = LoggerFactory.getLogger(LeaderBalanceStep.class);
-  static final int MAX_UNDER_WAY = 4;
+  private static final int MIN_BATCH = 4;
+
+  /** Each transfer causes a status write, and all groups share 50 of these a second. */
+  private static final int MAX_BATCH = 32;
+
+  private static final int GROUPS_PER_TRANSFER = 100;
   private static final Duration SAME_GROUP_AGAIN = Duration.ofSeconds(60);
 
   /** A node's answer comes before its stream shows who leads now; so long the latter is awaited. */
   private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
 
   private final AdminApi api;
-  private final NodeObserver observer;
+  private final Function<ClusterKey, List<NodeView>> viewsOf;
   private final Function<ClusterKey, String> token;
   private final GroupIndex index;
   private final RaftGroupsOnNodes tenants;
   private final MemberBalancer members;
   private final Duration afterCalm;
+  private final LongSupplier nanoClock;
   private final Map<ClusterKey, Progress> progress = new HashMap<>();
 
   /** What is remembered of a cluster; guarded by this object. */
   private static final class Progress {
-    private long calmSinceNanos = System.nanoTime();
+    private long calmSinceNanos;
     private boolean begun;
     private int underWay;
 
     /** By uid: the last move of the group's leader. */
     private final Map<String, Moved> moved = new HashMap<>();
+
+    Progress(long nowNanos) {
+      calmSinceNanos = nowNanos;
+    }
   }
 
   /**
@@ -70,7 +80,7 @@ public final class LeaderBalanceStep implements LeaderBalance {
    *
    * @param term in which it led; -1 when it did not let go
    */
-  private record Moved(long atNanos, long term) {}
+  private record Moved(int groupId, long atNanos, long term) {}
 
   /** A group that is led, and how its leader shows it. */
   private record Found(Led led, GroupDocument leader, NodeView node) {}
@@ -80,40 +90,43 @@ public final class LeaderBalanceStep implements LeaderBalance {
    */
   public LeaderBalanceStep(
       AdminApi api,
-      NodeObserver observer,
+      Function<ClusterKey, List<NodeView>> viewsOf,
       Function<ClusterKey, String> token,
       GroupIndex index,
       RaftGroupsOnNodes tenants,
       MemberBalancer members,
-      Duration afterCalm) {
+      Duration afterCalm,
+      LongSupplier nanoClock) {
     this.api = api;
-    this.observer = observer;
+    this.viewsOf = viewsOf;
     this.token = token;
     this.index = index;
     this.tenants = tenants;
     this.members = members;
     this.afterCalm = afterCalm;
+    this.nanoClock = nanoClock;
   }
 
   @Override
   public synchronized boolean balance(RaftCluster cluster, boolean calm) {
     ClusterKey key =
         new ClusterKey(cluster.getMetadata().getNamespace(), cluster.getMetadata().getName());
-    Progress now = progress.computeIfAbsent(key, first -> new Progress());
-    List<NodeView> views = observer.views(key);
+    Progress now = progress.computeIfAbsent(key, first -> new Progress(nanoClock.getAsLong()));
+    List<NodeView> views = viewsOf.apply(key);
     boolean quiet =
         calm
             && views.size() == cluster.getSpec().replicas()
             && views.stream().allMatch(NodeView::isSynced)
             && !tenants.areBootstrapping(key);
     if (!quiet) {
-      now.calmSinceNanos = System.nanoTime();
+      now.calmSinceNanos = nanoClock.getAsLong();
       now.begun = false;
       return false;
     }
     now.moved.values().removeIf(one -> isOver(one.atNanos(), SAME_GROUP_AGAIN));
+    int batch = batchSize(index.groupsOf(key).size());
     if (!isOver(now.calmSinceNanos, afterCalm)
-        || now.underWay >= MAX_UNDER_WAY
+        || now.underWay >= batch
         || now.moved.entrySet().stream()
             .anyMatch(one -> isAwaited(one.getKey(), one.getValue(), views))) {
       return true;
@@ -125,7 +138,7 @@ public final class LeaderBalanceStep implements LeaderBalance {
         .forEach(view -> nodes.add(view.identity().orElseThrow().nodeId()));
     Map<String, Found> found = find(key, nodes, views, now);
     List<Led> groups = found.values().stream().map(Found::led).toList();
-    List<Move> moves = LeaderPlanner.plan(nodes, groups, now.begun, MAX_UNDER_WAY - now.underWay);
+    List<Move> moves = LeaderPlanner.plan(nodes, groups, now.begun, batch - now.underWay);
     now.begun = !moves.isEmpty();
     moves.forEach(move -> move(key, now, move, found.get(move.uid())));
     // Members first move when leaders have come to rest: their nodes lead less then, too.
@@ -137,18 +150,22 @@ public final class LeaderBalanceStep implements LeaderBalance {
     return members.currentMoves(cluster);
   }
 
+  private static int batchSize(int groups) {
+    return Math.max(MIN_BATCH, Math.min(MAX_BATCH, groups / GROUPS_PER_TRANSFER));
+  }
+
   /** Whether no node shows yet what came of a move: counts would be wrong. */
-  private static boolean isAwaited(String uid, Moved moved, List<NodeView> views) {
+  private boolean isAwaited(String uid, Moved moved, List<NodeView> views) {
     return !isOver(moved.atNanos(), SEEN_WITHIN)
         && views.stream()
-            .flatMap(view -> view.groups().stream())
+            .flatMap(view -> view.group(moved.groupId()).stream())
             .noneMatch(
                 group ->
                     group.uid().equals(uid) && group.isLeader() && group.term() > moved.term());
   }
 
-  private static boolean isOver(long sinceNanos, Duration time) {
-    return System.nanoTime() - sinceNanos >= time.toNanos();
+  private boolean isOver(long sinceNanos, Duration time) {
+    return nanoClock.getAsLong() - sinceNanos >= time.toNanos();
   }
 
   private Map<String, Found> find(
@@ -223,7 +240,9 @@ public final class LeaderBalanceStep implements LeaderBalance {
         move.toNode(),
         group.led().leader());
     now.underWay++;
-    now.moved.put(move.uid(), new Moved(System.nanoTime(), group.leader().term()));
+    now.moved.put(
+        move.uid(),
+        new Moved(group.leader().groupId(), nanoClock.getAsLong(), group.leader().term()));
     api.transferLeader(
             group.node().address(),
             token.apply(key),
@@ -246,7 +265,7 @@ public final class LeaderBalanceStep implements LeaderBalance {
   private synchronized void ended(Progress of, String uid, boolean moved) {
     of.underWay--;
     if (!moved) {
-      of.moved.computeIfPresent(uid, (same, one) -> new Moved(one.atNanos(), -1));
+      of.moved.computeIfPresent(uid, (same, one) -> new Moved(one.groupId(), one.atNanos(), -1));
     }
   }
 
