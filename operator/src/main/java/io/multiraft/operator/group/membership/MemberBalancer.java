@@ -42,7 +42,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberBalancer {
   private static final Logger log = LoggerFactory.getLogger(MemberBalancer.class);
-  static final int MAX_AT_ONCE = 4;
+  private static final int MIN_BATCH = 4;
+
+  /** Leaves room for groups that replace a lost member. */
+  private static final int MAX_BATCH = MoveLimiter.MAX_AT_ONCE - 4;
+
+  private static final int GROUPS_PER_MOVE = 100;
   static final Duration GIVE_UP_AFTER = Duration.ofMinutes(5);
 
   /**
@@ -237,8 +242,9 @@ public final class MemberBalancer {
         groups.add(new Placed(leader.uid(), on, leader.leaderNodeId(), preferred));
       }
     }
+    int batch = Math.max(MIN_BATCH, Math.min(MAX_BATCH, shown.size() / GROUPS_PER_MOVE));
     List<Move> moves =
-        MemberMovePlanner.plan(counts, zones, groups, begun.contains(cluster), MAX_AT_ONCE);
+        MemberMovePlanner.plan(counts, zones, groups, begun.contains(cluster), batch);
     if (moves.isEmpty()) {
       begun.remove(cluster);
     } else {

@@ -24,8 +24,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Four groups on the nodes 1, 2 and 3, and a node 4 that has just been added. */
+/** Groups on the nodes 1, 2 and 3, and a node 4 that has just been added. */
 class MemberBalancerTest {
   private static final ClusterKey CLUSTER = new ClusterKey("default", "demo");
   private static final RaftCluster DEMO =
@@ -33,6 +35,7 @@ class MemberBalancerTest {
           "metadata: {namespace: default, name: demo}\nspec: {}", RaftCluster.class);
 
   private final AtomicLong nanos = new AtomicLong();
+  private int groupCount = 4;
 
   private MemberBalancer balance() {
     return balance("{}");
@@ -72,7 +75,7 @@ class MemberBalancerTest {
         null);
   }
 
-  private static List<NodeView> views() {
+  private List<NodeView> views() {
     return IntStream.rangeClosed(1, 4)
         .mapToObj(
             nodeId ->
@@ -80,15 +83,15 @@ class MemberBalancerTest {
                     nodeId,
                     nodeId == 4
                         ? List.of()
-                        : IntStream.rangeClosed(1, 4)
+                        : IntStream.rangeClosed(1, groupCount)
                             .mapToObj(groupId -> group(groupId, nodeId, 1, 2, 3))
                             .toList()))
         .toList();
   }
 
-  private static GroupIndex index(String placement) {
+  private GroupIndex index(String placement) {
     List<RaftGroup> groups =
-        IntStream.rangeClosed(1, 4)
+        IntStream.rangeClosed(1, groupCount)
             .mapToObj(
                 groupId ->
                     Serialization.unmarshal(
@@ -148,5 +151,12 @@ class MemberBalancerTest {
     assertThat(balance.moveOf(DEMO, group(1, 1, List.of(silent), 1, 2, 3, 4))).isPresent();
     nanos.incrementAndGet();
     assertThat(balance.moveOf(DEMO, group(1, 1, List.of(silent), 1, 2, 3, 4))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, 4", "600, 6", "1400, 12"})
+  void batchGrowsWithTheNumberOfGroups(int count, int batch) {
+    groupCount = count;
+    assertThat(nodesLeft("{}")).hasSize(batch);
   }
 }
