@@ -15,6 +15,7 @@ import io.multiraft.operator.group.leader.LeaderPlanner.Move;
 import io.multiraft.operator.group.membership.MemberBalancer;
 import io.multiraft.operator.group.model.GroupIndex;
 import io.multiraft.operator.group.model.GroupName;
+import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.kubernetes.Names;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeView;
@@ -46,6 +47,10 @@ public final class LeaderBalanceStep implements LeaderBalance {
   private static final int MAX_BATCH = 32;
 
   private static final int GROUPS_PER_TRANSFER = 100;
+
+  /** New groups postpone balancing for at most this many calm periods. */
+  private static final int MAX_POSTPONED_PERIODS = 4;
+
   private static final Duration SAME_GROUP_AGAIN = Duration.ofSeconds(60);
 
   /** A node's answer comes before its stream shows who leads now; so long the latter is awaited. */
@@ -66,6 +71,9 @@ public final class LeaderBalanceStep implements LeaderBalance {
     private long calmSinceNanos;
     private boolean begun;
     private int underWay;
+
+    /** When new groups first postponed balancing since it last finished; null if they have not. */
+    private Long postponedSinceNanos;
 
     /** By uid: the last move of the group's leader. */
     private final Map<String, Moved> moved = new HashMap<>();
@@ -117,7 +125,7 @@ public final class LeaderBalanceStep implements LeaderBalance {
         calm
             && views.size() == cluster.getSpec().replicas()
             && views.stream().allMatch(NodeView::isSynced)
-            && !tenants.areBootstrapping(key);
+            && !waitsForNewGroups(key, now);
     if (!quiet) {
       now.calmSinceNanos = nanoClock.getAsLong();
       now.begun = false;
@@ -142,7 +150,23 @@ public final class LeaderBalanceStep implements LeaderBalance {
     now.begun = !moves.isEmpty();
     moves.forEach(move -> move(key, now, move, found.get(move.uid())));
     // Members first move when leaders have come to rest: their nodes lead less then, too.
-    return !moves.isEmpty() || now.underWay > 0 || members.startMoves(key, nodes, views);
+    boolean isBalancing =
+        !moves.isEmpty() || now.underWay > 0 || members.startMoves(key, nodes, views);
+    if (!isBalancing) {
+      now.postponedSinceNanos = null;
+    }
+    return isBalancing;
+  }
+
+  /** New groups change the counts, so a burst of them is awaited. A steady stream is not. */
+  private boolean waitsForNewGroups(ClusterKey key, Progress now) {
+    if (!tenants.areBootstrapping(key)) {
+      return false;
+    }
+    if (now.postponedSinceNanos == null) {
+      now.postponedSinceNanos = nanoClock.getAsLong();
+    }
+    return !isOver(now.postponedSinceNanos, afterCalm.multipliedBy(MAX_POSTPONED_PERIODS));
   }
 
   @Override
@@ -178,7 +202,8 @@ public final class LeaderBalanceStep implements LeaderBalance {
         RaftGroup resource = resources.get(group.uid());
         if (resource != null && group.isLeader()) {
           boolean mayMove =
-              !resource.getSpec().paused()
+              GroupPlan.isBootstrapped(resource)
+                  && !resource.getSpec().paused()
                   && !resource.isMarkedForDeletion()
                   && !now.moved.containsKey(group.uid());
           int nodeId = view.identity().orElseThrow().nodeId();

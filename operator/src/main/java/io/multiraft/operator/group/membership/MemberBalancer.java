@@ -11,6 +11,7 @@ import io.multiraft.operator.group.membership.MemberMovePlanner.Placed;
 import io.multiraft.operator.group.model.GroupIndex;
 import io.multiraft.operator.group.model.GroupMembers;
 import io.multiraft.operator.group.model.GroupName;
+import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.group.model.ObservedReplica;
 import io.multiraft.operator.group.placement.TopologyKeys;
 import io.multiraft.operator.kubernetes.Names;
@@ -226,6 +227,7 @@ public final class MemberBalancer {
               .orElse(null);
       boolean mayMove =
           leader != null
+              && GroupPlan.isBootstrapped(group)
               && !group.getSpec().paused()
               && !group.isMarkedForDeletion()
               && !TopologyKeys.of(group).areAskedFor()

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -89,6 +90,10 @@ class LeaderBalanceStepTest {
     for (int i = 0; i < count; i++) {
       addGroup("members: [{serverId: 1, node: demo-0}]");
     }
+  }
+
+  private void addBootstrappingGroup() {
+    addGroup("bootstrapMembers: [{serverId: 1, nodeId: 1, incarnation: i1, address: a}]");
   }
 
   private void addGroup(String status) {
@@ -155,5 +160,34 @@ class LeaderBalanceStepTest {
     assertThat(transfers).as("the nodes do not show the first batch yet").hasSize(batch);
     rounds(1);
     assertThat(transfers).hasSize(2 * batch);
+  }
+
+  @Test
+  void newGroupsPostponeBalancingForALimitedTime() {
+    addBootstrappingGroup();
+    addGroups(29);
+    rounds(140);
+    assertThat(transfers).isEmpty();
+    rounds(20);
+    assertThat(transfers).hasSize(10).doesNotContainKey(1);
+
+    addGroups(30);
+    rounds(120);
+    assertThat(transfers).as("postponed again after balancing has finished").hasSize(10);
+    rounds(40);
+    assertThat(transfers).hasSize(20);
+  }
+
+  @Test
+  void balancesWhileAGroupIsCreatedEveryTwentySeconds() {
+    addGroups(30);
+    for (int i = 0; i < 9; i++) {
+      addBootstrappingGroup();
+      rounds(1);
+      groups.remove(groups.size() - 1);
+      addGroups(1); // the same group, now ready
+      rounds(19);
+    }
+    assertThat(transfers).hasSize(12);
   }
 }

@@ -36,6 +36,7 @@ class MemberBalancerTest {
 
   private final AtomicLong nanos = new AtomicLong();
   private int groupCount = 4;
+  private String status = "{members: [{serverId: 1, node: demo-0}]}";
 
   private MemberBalancer balance() {
     return balance("{}");
@@ -98,8 +99,9 @@ class MemberBalancerTest {
                         """
                         metadata: {namespace: default, name: g%1$d, uid: u%1$d}
                         spec: {clusterRef: {name: demo}, placement: %2$s}
+                        status: %3$s
                         """
-                            .formatted(groupId, placement),
+                            .formatted(groupId, placement, status),
                         RaftGroup.class))
             .toList();
     GroupIndex index = new GroupIndex();
@@ -158,5 +160,12 @@ class MemberBalancerTest {
   void batchGrowsWithTheNumberOfGroups(int count, int batch) {
     groupCount = count;
     assertThat(nodesLeft("{}")).hasSize(batch);
+  }
+
+  /** Such a group changes no members, so its move would hold up the next batch. */
+  @Test
+  void skipsBootstrappingGroups() {
+    status = "{}";
+    assertThat(nodesLeft("{}")).isEmpty();
   }
 }
