@@ -27,9 +27,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The whole operator in one object: the reconcilers, the streams, and what connects them. */
 public final class MultiraftOperator implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(MultiraftOperator.class);
   private static final long FIRST_RETRY_MILLIS = 500;
   private static final long MAX_RETRY_MILLIS = 30_000;
   private static final double RETRY_FACTOR = 2;
@@ -49,7 +52,7 @@ public final class MultiraftOperator implements AutoCloseable {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
-            Thread thread = new Thread(task, "counts");
+            Thread thread = new Thread(task, "timer");
             thread.setDaemon(true);
             return thread;
           });
@@ -125,7 +128,17 @@ public final class MultiraftOperator implements AutoCloseable {
 
   /** Starts; returns when the caches are filled, or with leader election at once. */
   public void start() {
+    timer.scheduleWithFixedDelay(this::wakeWaitingGroups, 1, 1, TimeUnit.SECONDS);
     operator.start();
+  }
+
+  private void wakeWaitingGroups() {
+    try {
+      groups.wakeWaiting();
+    } catch (RuntimeException e) {
+      // An exception would cancel all later runs.
+      log.warn("Failed to wake waiting groups", e);
+    }
   }
 
   /** Whether informers run and the API server answers them. */

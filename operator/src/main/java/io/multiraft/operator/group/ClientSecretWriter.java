@@ -9,13 +9,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.cluster.certificates.ClusterCertificates;
 import io.multiraft.operator.group.model.GroupPlan;
+import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.kubernetes.ApiRefusals;
 import io.multiraft.operator.kubernetes.ObjectApplier;
 import io.multiraft.operator.kubernetes.ObjectDeleter;
 import io.multiraft.operator.kubernetes.SecretStore;
 import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
-import io.multiraft.operator.status.TokenBucket;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,9 +40,6 @@ final class ClientSecretWriter {
 
   /** Of a Service Binding for etcd. */
   private static final String TYPE = "servicebinding.io/etcd";
-
-  /** When authorities change, so do the Secrets of all groups. */
-  private static final int MAX_RENEWALS_PER_SECOND = 50;
 
   /**
    * How it is with a Secret.
@@ -94,19 +91,23 @@ final class ClientSecretWriter {
   private final SecretStore secrets;
   private final ObjectDeleter deleter;
   private final InstantSource clock;
-  private final TokenBucket renewals =
-      new TokenBucket(MAX_RENEWALS_PER_SECOND, Duration.ofSeconds(1), System::nanoTime);
+
+  /** When authorities change, so do the Secrets of all groups. */
+  private final WriteLimiter renewals;
+
   private final Map<Key, Known> known = new ConcurrentHashMap<>();
 
   ClientSecretWriter(
       ClusterCertificates certificates,
       SecretStore secrets,
       ObjectDeleter deleter,
-      InstantSource clock) {
+      InstantSource clock,
+      WriteLimiter renewals) {
     this.certificates = certificates;
     this.secrets = secrets;
     this.deleter = deleter;
     this.clock = clock;
+    this.renewals = renewals;
   }
 
   /**
@@ -132,8 +133,8 @@ final class ClientSecretWriter {
     }
     Known last = known.computeIfAbsent(key, first -> Known.NOTHING);
     if (!last.isGood(good)) {
-      if (isNamed && !renewals.tryTake()) {
-        return new Outcome(true, Optional.empty(), SOON);
+      if (isNamed && !renewals.tryAcquire(GroupPlan.name(group))) {
+        return new Outcome(true, Optional.empty(), WaitQueue.RECHECK_AFTER);
       }
       ObjectMeta metadata = GroupServiceStep.metadata(group, wanted.name());
       Optional<Outcome> obstacle = write(metadata, isNamed, !isNamed, endpoint, content);

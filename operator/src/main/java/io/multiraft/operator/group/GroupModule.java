@@ -52,6 +52,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
 
   private final GroupIndex index = new GroupIndex();
   private final ReplicaCounts counts = new ReplicaCounts();
+  private final WriteLimiter statusWrites = new WriteLimiter(this::groupChanged, System::nanoTime);
+  private final WriteLimiter secretWrites = new WriteLimiter(this::groupChanged, System::nanoTime);
   private final GroupCalls calls;
   private final GroupIds ids;
   private final GroupIdCheck idCheck;
@@ -96,6 +98,7 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
             counts,
             components.topology(),
             balancer,
+            this::groupChanged,
             config.nanoClock());
     this.deletedGroups =
         new DeletedGroups(access.api(), access.token(), onNodeWork, System::nanoTime);
@@ -129,7 +132,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
   }
 
   private GroupReconciler reconciler(BackupSource backups, Consumer<ClusterKey> onNodeWork) {
-    GroupStatusStep status = new GroupStatusStep(client, config.timings().progressInterval());
+    GroupStatusStep status =
+        new GroupStatusStep(client, config.timings().progressInterval(), statusWrites);
     AdoptStep adoptStep = new AdoptStep(access.observer(), calls.owners());
     FirstMembersStep memberStep =
         new FirstMembersStep(access.observer(), calls.nodes(), calls.restores());
@@ -142,7 +146,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
             components.certificates(),
             new SecretStore(client),
             new ObjectDeleter(client),
-            InstantSource.system());
+            InstantSource.system(),
+            secretWrites);
     ClientSecretStep secretStep =
         new ClientSecretStep(components.certificates(), index::groupsOf, secrets);
     ClientListStep listStep =
@@ -239,6 +244,13 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
   /** A group changed on some node. */
   public void groupChanged(String namespace, String name) {
     reconciler.groupChanged(new GroupName(namespace, name));
+  }
+
+  /** Reconciles waiting groups whose turn has come. To be called once a second. */
+  public void wakeWaiting() {
+    statusWrites.wakeWaiting();
+    secretWrites.wakeWaiting();
+    membershipStep.wakeWaiting();
   }
 
   /** A pod of the cluster came, went, or became ready or not. */

@@ -16,13 +16,13 @@ import io.multiraft.operator.group.model.GroupAssessment;
 import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.group.model.MemberState;
 import io.multiraft.operator.group.model.Origin;
+import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.kubernetes.Names;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.status.Conditions;
 import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
 import io.multiraft.operator.status.StatusWriter;
-import io.multiraft.operator.status.TokenBucket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,9 +40,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * that fails changes a thousand of them.
  */
 final class GroupStatusStep {
-  static final int MAX_WRITES_PER_SECOND = 50;
   private static final Duration AFTER_CONFLICT = Duration.ofMillis(200);
-  private static final Duration AFTER_LIMIT = Duration.ofSeconds(1);
   private static final Duration WORSE_FOR = Duration.ofMillis(1_500);
 
   /**
@@ -63,15 +61,15 @@ final class GroupStatusStep {
 
   private final StatusWriter<RaftGroupStatus, RaftGroup> writer;
   private final Duration progressInterval;
-  private final TokenBucket bucket =
-      new TokenBucket(MAX_WRITES_PER_SECOND, Duration.ofSeconds(1), System::nanoTime);
+  private final WriteLimiter limiter;
 
   /** Since when the status in the resource is not what it should be, by uid. */
   private final Map<String, Long> differsSinceNanos = new ConcurrentHashMap<>();
 
-  GroupStatusStep(KubernetesClient client, Duration progressInterval) {
+  GroupStatusStep(KubernetesClient client, Duration progressInterval, WriteLimiter limiter) {
     this.writer = new StatusWriter<>(client, RaftGroup::new);
     this.progressInterval = progressInterval;
+    this.limiter = limiter;
   }
 
   RaftGroup freshest(RaftGroup cached) {
@@ -80,7 +78,12 @@ final class GroupStatusStep {
 
   void forget(RaftGroup group) {
     writer.forget(group);
+    stopWaiting(group);
+  }
+
+  private void stopWaiting(RaftGroup group) {
     differsSinceNanos.remove(group.getMetadata().getUid());
+    limiter.cancel(GroupPlan.name(group));
   }
 
   /** Writes why the group cannot be made or looked after now, and ends its reconcile. */
@@ -240,7 +243,7 @@ final class GroupStatusStep {
     RaftGroupStatus after = assessed(group, plan, assessment, endpoint, clientSecret, clients);
     String uid = group.getMetadata().getUid();
     if (after.equals(before) || assessment.undecided()) {
-      differsSinceNanos.remove(uid);
+      stopWaiting(group);
       return Outcome.unchanged();
     }
     long now = System.nanoTime();
@@ -254,10 +257,10 @@ final class GroupStatusStep {
     if (differedNanos < patience.toNanos()) {
       return Outcome.later(patience.minusNanos(differedNanos));
     }
-    if (!firstReady && !bucket.tryTake()) {
-      return Outcome.later(AFTER_LIMIT);
+    if (!firstReady && !limiter.tryAcquire(GroupPlan.name(group))) {
+      return Outcome.later(WaitQueue.RECHECK_AFTER);
     }
-    differsSinceNanos.remove(uid);
+    stopWaiting(group);
     return write(group, after);
   }
 

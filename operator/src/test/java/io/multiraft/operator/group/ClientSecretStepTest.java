@@ -11,6 +11,8 @@ import io.multiraft.operator.cluster.certificates.ClusterCertificates;
 import io.multiraft.operator.cluster.event.ClusterEvents;
 import io.multiraft.operator.fake.FakeApiServer;
 import io.multiraft.operator.group.ClientSecretStep.Outcome;
+import io.multiraft.operator.group.model.GroupName;
+import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.kubernetes.ObjectDeleter;
 import io.multiraft.operator.kubernetes.SecretStore;
 import io.multiraft.operator.status.ConditionType;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +62,11 @@ class ClientSecretStepTest {
 
   /** That of an operator that has just started. */
   private static ClientSecretStep step(FakeApiServer api, RaftGroup group, InstantSource clock) {
+    return step(api, group, clock, new WriteLimiter(name -> {}, System::nanoTime));
+  }
+
+  private static ClientSecretStep step(
+      FakeApiServer api, RaftGroup group, InstantSource clock, WriteLimiter limiter) {
     SecretStore secrets = new SecretStore(api.client());
     ClusterCertificates certificates =
         new ClusterCertificates(
@@ -70,7 +78,8 @@ class ClientSecretStepTest {
     return new ClientSecretStep(
         certificates,
         cluster -> List.of(group),
-        new ClientSecretWriter(certificates, secrets, new ObjectDeleter(api.client()), clock));
+        new ClientSecretWriter(
+            certificates, secrets, new ObjectDeleter(api.client()), clock, limiter));
   }
 
   /** What the nodes were told last. */
@@ -202,5 +211,21 @@ class ClientSecretStepTest {
   void deletingAClientSecretRevokesItsCertificate() throws Exception {
     assertThat(toldAfterALookAt(group("{}"))).doesNotContain("uid-a");
     assertThat(toldAfterALookAt(group("{clientSecret: team-a-client}"))).contains("uid-a 2");
+  }
+
+  @Test
+  void renewalOverTheLimitWaitsToBeWoken() throws Exception {
+    RaftGroup group = group("{clientSecret: team-a-client}");
+    List<GroupName> woken = new ArrayList<>();
+    WriteLimiter limiter = new WriteLimiter(woken::add, () -> 0);
+    for (int i = 0; i < WriteLimiter.MAX_PER_SECOND; i++) {
+      limiter.tryAcquire(new GroupName("default", "other"));
+    }
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      assertThat(step(api, group, InstantSource.system(), limiter).ensure(group, ENDPOINT).again())
+          .contains(WaitQueue.RECHECK_AFTER);
+      limiter.wakeWaiting();
+      assertThat(woken).containsExactly(new GroupName("default", "team-a"));
+    }
   }
 }

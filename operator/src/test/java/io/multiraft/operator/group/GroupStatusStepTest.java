@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.fake.FakeApiServer;
+import io.multiraft.operator.group.model.GroupAssessment;
+import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupPlan;
+import io.multiraft.operator.group.model.WaitQueue;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,10 +34,48 @@ class GroupStatusStepTest {
                 .formatted(adopt),
             RaftGroup.class);
     try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(group))) {
-      new GroupStatusStep(api.client(), Duration.ZERO)
+      new GroupStatusStep(
+              api.client(), Duration.ZERO, new WriteLimiter(name -> {}, System::nanoTime))
           .writeFound(group, new GroupPlan(7, List.of()), "team-a:2379");
       assertThat(api.asked()).hasSize(1);
       assertThat(api.asked().get(0).contains("ignoredLostMembers")).isEqualTo(isIgnored);
     }
+  }
+
+  @Test
+  void groupsOverTheLimitAreWokenInOrder() throws Exception {
+    List<String> woken = new ArrayList<>();
+    WriteLimiter limiter = new WriteLimiter(group -> woken.add(group.name()), () -> 0);
+    for (int i = 0; i < WriteLimiter.MAX_PER_SECOND; i++) {
+      limiter.tryAcquire(new GroupName("default", "other"));
+    }
+    GroupAssessment assessment =
+        GroupAssessment.of(List.of(), List.of(), true, new GroupAssessment.Wanted(3, 0));
+    GroupPlan plan = new GroupPlan(7, List.of());
+    try (FakeApiServer api = new FakeApiServer((method, body) -> body)) {
+      GroupStatusStep step = new GroupStatusStep(api.client(), Duration.ZERO, limiter);
+      for (int i = 0; i < 90; i++) { // some ask twice
+        assertThat(
+                step.writeAssessment(
+                        group(i % 60), plan, assessment, "a:2379", Optional.empty(), List.of())
+                    .again())
+            .contains(WaitQueue.RECHECK_AFTER);
+      }
+      step.forget(group(1));
+    }
+    limiter.wakeWaiting();
+    assertThat(woken).hasSize(50).startsWith("g0", "g2").endsWith("g50");
+    limiter.wakeWaiting();
+    assertThat(woken).hasSize(59).doesNotHaveDuplicates();
+  }
+
+  private static RaftGroup group(int number) {
+    return Serialization.unmarshal(
+        """
+        metadata: {namespace: default, name: g%1$d, uid: u%1$d, generation: 1}
+        spec: {clusterRef: {name: demo}}
+        """
+            .formatted(number),
+        RaftGroup.class);
   }
 }

@@ -82,7 +82,8 @@ class NamedClientStepTest {
             certificates,
             new SecretStore(api.client()),
             new ObjectDeleter(api.client()),
-            now::get));
+            now::get,
+            new WriteLimiter(name -> {}, System::nanoTime)));
   }
 
   @AfterEach

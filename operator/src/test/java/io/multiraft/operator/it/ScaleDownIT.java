@@ -41,6 +41,23 @@ class ScaleDownIT {
     }
   }
 
+  /** More groups than may move, or write their status, at once. */
+  @Test
+  void waitingGroupsGetTheirTurn() throws Exception {
+    try (World world = new World()) {
+      start(world, 4, 80);
+      scale(world, 3);
+      soon().until(() -> world.playPods() && isSettled(world, 3));
+      soon()
+          .until(
+              () ->
+                  groups(80).stream()
+                      .allMatch(name -> nodes(world, name).equals(STAY) && world.isReady(name)));
+      world.deletePod(2);
+      soon().until(() -> groups(80).stream().noneMatch(world::isReady));
+    }
+  }
+
   /** Its first members stay in its status, also those on nodes that there are no more. */
   @Test
   void aNodeThatLeftIsNotWaitedForWhenAGroupIsDeleted() throws Exception {

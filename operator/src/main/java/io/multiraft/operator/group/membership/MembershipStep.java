@@ -16,8 +16,10 @@ import io.multiraft.operator.group.membership.MembershipPlanner.Seat;
 import io.multiraft.operator.group.membership.MembershipPlanner.Situation;
 import io.multiraft.operator.group.membership.MembershipPlanner.Step;
 import io.multiraft.operator.group.model.GroupMembers;
+import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.group.model.ObservedReplica;
+import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.group.placement.Placement;
 import io.multiraft.operator.group.placement.ReplicaCounts;
 import io.multiraft.operator.group.placement.TopologyKeys;
@@ -35,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -46,8 +49,8 @@ import java.util.stream.Stream;
  * another reconcile.
  */
 public final class MembershipStep {
-  /** How soon a group looks again whether it may begin. */
-  private static final Duration TURN_COMES = Duration.ofSeconds(1);
+  /** How soon a group looks again whether it can recover without its lost members. */
+  private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
   private final NodeObserver observer;
   private final MembershipCommands commands;
@@ -56,7 +59,7 @@ public final class MembershipStep {
   private final MemberBalancer balance;
   private final LongSupplier nanoClock;
   private final UnreachableTimes unreachableTimes = new UnreachableTimes();
-  private final MoveLimiter moves = new MoveLimiter(System::nanoTime);
+  private final MoveLimiter moves;
 
   /**
    * The outcome of the step.
@@ -74,12 +77,14 @@ public final class MembershipStep {
       ReplicaCounts counts,
       Topology topology,
       MemberBalancer balance,
+      Consumer<GroupName> wake,
       LongSupplier nanoClock) {
     this.observer = observer;
     this.commands = orders;
     this.counts = counts;
     this.topology = topology;
     this.balance = balance;
+    this.moves = new MoveLimiter(wake, System::nanoTime);
     this.nanoClock = nanoClock;
   }
 
@@ -139,9 +144,12 @@ public final class MembershipStep {
                         ? 0 // chosen already, for all groups that move at the same time
                         : 1 + counts.replicas(key, nodeId)));
     Step step = MembershipPlanner.plan(now);
+    GroupName name = new GroupName(leader.namespace(), leader.name());
     if (!mayProceed(step, key, leader.uid())) {
-      return new Outcome(List.of(), Optional.of(TURN_COMES));
+      moves.enqueue(key, name);
+      return new Outcome(List.of(), Optional.of(WaitQueue.RECHECK_AFTER));
     }
+    moves.cancel(key, name);
     Optional<Duration> again = commands.start(step, key, leader, views);
     boolean someoneAway = now.seats().stream().anyMatch(seat -> seat.health() == Health.AWAY);
     List<Finding> findings = findings(step, key, now);
@@ -182,7 +190,7 @@ public final class MembershipStep {
     }
     if (step instanceof UnsafeRecoveryPlanner.Step.Refused refused) {
       Finding why = Finding.no(UP_TO_DATE, Reason.LOST_MEMBERS_REFUSED, refused.why());
-      return new Outcome(List.of(why), Optional.of(TURN_COMES));
+      return new Outcome(List.of(why), Optional.of(RECOVERY_INTERVAL));
     }
     if (step instanceof UnsafeRecoveryPlanner.Step.Recover goOn) {
       String words = "continuing without the members " + who.lost().own();
@@ -190,7 +198,7 @@ public final class MembershipStep {
           List.of(Finding.no(UP_TO_DATE, Reason.CHANGING_MEMBERS, words)),
           commands
               .recover(goOn.survivors(), who.cluster(), views, words)
-              .or(() -> Optional.of(TURN_COMES)));
+              .or(() -> Optional.of(RECOVERY_INTERVAL)));
     }
     return Outcome.NOTHING;
   }
@@ -297,13 +305,20 @@ public final class MembershipStep {
         .collect(Collectors.joining(", "));
   }
 
+  /** Wakes waiting groups that may get a new member now. */
+  public void wakeWaiting() {
+    moves.wakeWaiting();
+  }
+
   /** Forgets a deleted cluster. */
   public void forget(ClusterKey cluster) {
     unreachableTimes.forget(cluster);
+    moves.forget(cluster);
   }
 
   /** Forgets a deleted group. */
   public void forget(RaftGroup group) {
+    moves.cancel(GroupPlan.cluster(group), GroupPlan.name(group));
     moves.end(group.getMetadata().getUid());
     commands.forget(GroupPlan.name(group), group.getMetadata().getUid());
   }

@@ -1,9 +1,13 @@
 package io.multiraft.operator.group.membership;
 
+import io.multiraft.operator.group.model.GroupName;
+import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.observe.ClusterKey;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -20,8 +24,11 @@ final class MoveLimiter {
 
   private final LongSupplier nanoClock;
   private final Map<String, Move> byGroupUid = new HashMap<>();
+  private final Map<ClusterKey, WaitQueue> waiting = new ConcurrentHashMap<>();
+  private final Consumer<GroupName> wake;
 
-  MoveLimiter(LongSupplier nanoClock) {
+  MoveLimiter(Consumer<GroupName> wake, LongSupplier nanoClock) {
+    this.wake = wake;
     this.nanoClock = nanoClock;
   }
 
@@ -39,7 +46,33 @@ final class MoveLimiter {
     return true;
   }
 
-  private long count(ClusterKey cluster) {
+  /** Wakes a group that was not admitted when there is room for it. */
+  void enqueue(ClusterKey cluster, GroupName group) {
+    waiting.computeIfAbsent(cluster, first -> new WaitQueue()).add(group);
+  }
+
+  /** The group no longer waits. */
+  void cancel(ClusterKey cluster, GroupName group) {
+    WaitQueue queue = waiting.get(cluster);
+    if (queue != null) {
+      queue.remove(group);
+    }
+  }
+
+  /** Offers the slots of stuck moves, and those that a woken group did not take. */
+  void wakeWaiting() {
+    waiting.keySet().forEach(cluster -> wakeUpTo(MAX_AT_ONCE, cluster));
+  }
+
+  private void wakeUpTo(int groups, ClusterKey cluster) {
+    WaitQueue queue = waiting.get(cluster);
+    if (queue != null) {
+      long free = Math.max(0, MAX_AT_ONCE - count(cluster));
+      queue.poll(Math.min(groups, free)).forEach(wake);
+    }
+  }
+
+  private synchronized long count(ClusterKey cluster) {
     long now = nanoClock.getAsLong();
     return byGroupUid.values().stream()
         .filter(move -> move.cluster().equals(cluster))
@@ -56,7 +89,18 @@ final class MoveLimiter {
   }
 
   /** The group has all members that it should have, or is gone. */
-  synchronized void end(String groupUid) {
-    byGroupUid.remove(groupUid);
+  void end(String groupUid) {
+    Move ended;
+    synchronized (this) {
+      ended = byGroupUid.remove(groupUid);
+    }
+    if (ended != null) {
+      wakeUpTo(1, ended.cluster());
+    }
+  }
+
+  /** Forgets a deleted cluster. */
+  void forget(ClusterKey cluster) {
+    waiting.remove(cluster);
   }
 }

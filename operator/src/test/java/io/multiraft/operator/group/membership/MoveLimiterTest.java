@@ -2,7 +2,10 @@ package io.multiraft.operator.group.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.observe.ClusterKey;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -10,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class MoveLimiterTest {
   private static final ClusterKey DEMO = new ClusterKey("ns", "demo");
   private final AtomicLong now = new AtomicLong(5);
-  private final MoveLimiter moves = new MoveLimiter(now::get);
+  private final List<String> woken = new ArrayList<>();
+  private final MoveLimiter moves = new MoveLimiter(group -> woken.add(group.name()), now::get);
 
   private void fill() {
     IntStream.range(0, MoveLimiter.MAX_AT_ONCE)
@@ -62,5 +66,32 @@ class MoveLimiterTest {
     IntStream.range(0, MoveLimiter.MAX_AT_ONCE - 1)
         .forEach(i -> assertThat(moves.tryBegin(DEMO, "next" + i)).isTrue());
     assertThat(moves.tryBegin(DEMO, "last")).as("u0 made progress").isFalse();
+  }
+
+  private void enqueue(int groups) {
+    IntStream.range(0, groups).forEach(i -> moves.enqueue(DEMO, new GroupName("ns", "w" + i)));
+  }
+
+  @Test
+  void freedSlotWakesTheFirstWaitingGroup() {
+    fill();
+    enqueue(4);
+    moves.cancel(DEMO, new GroupName("ns", "w0"));
+    moves.end("had-no-slot");
+    moves.wakeWaiting();
+    assertThat(woken).isEmpty();
+    moves.end("u3");
+    assertThat(woken).containsExactly("w1");
+    moves.wakeWaiting();
+    assertThat(woken).as("w1 did not take it").containsExactly("w1", "w2");
+  }
+
+  @Test
+  void slotsOfStuckMovesGoToWaitingGroups() {
+    fill();
+    enqueue(100);
+    now.addAndGet(MoveLimiter.COUNTS_FOR.toNanos());
+    moves.wakeWaiting();
+    assertThat(woken).hasSize(MoveLimiter.MAX_AT_ONCE);
   }
 }
