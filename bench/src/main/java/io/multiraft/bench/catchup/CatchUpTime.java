@@ -1,4 +1,6 @@
 package io.multiraft.bench.catchup;
+import java.util.ArrayDeque;
+import java.util.Queue;
 
 import io.multiraft.bench.Endpoints;
 import io.multiraft.node.RaftMember;
@@ -21,20 +23,21 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/**
- * Three nodes in this process. The third is stopped until the others have compacted what it lacks,
- * so that it needs a snapshot of every group.
- */
+/** Three nodes in this process. The third is stopped, and misses writes to every group. */
 public final class CatchUpTime implements AutoCloseable {
   private static final int LAGGING = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int POLL_MILLIS = 20;
+private static final int COMMAND_BYTES = 256;
+private static final int OUTSTANDING = 4096;
 
-  /** The defaults, but no entries stay for slow followers. */
+/** How the third node gets what it lacks. */
+enum Source { SNAPSHOTS, LOG }
+
+  /** Snapshots only on request, and no entries stay behind them for slow followers. */
   private static final SnapshotConfig SNAPSHOTS =
       new SnapshotConfig(
-          SnapshotConfig.DEFAULT.distanceEntries(),
-          SnapshotConfig.DEFAULT.distanceBytes(),
+          Integer.MAX_VALUE, Integer.MAX_VALUE,
           0,
           0,
           SnapshotConfig.DEFAULT.maxTakenAtOnce(),
@@ -42,7 +45,9 @@ public final class CatchUpTime implements AutoCloseable {
           SnapshotConfig.DEFAULT.maxReceivedAtOnce());
 
   private final Path directory;
-  private final int groups;
+  private final Source source;
+private final int groups;
+private final int commandsPerGroup;
   private final StateMachineFactory machines;
 
   /** By node id; 0 is where the third node listens, behind the link. */
@@ -51,30 +56,33 @@ public final class CatchUpTime implements AutoCloseable {
   private final Map<Integer, RaftNode> nodes = new TreeMap<>();
   private final DelayedLink link;
 
-  CatchUpTime(Path directory, int groups, int snapshotKib, Duration roundTrip) throws IOException {
+  CatchUpTime(Path directory, Source source, int groups, int kib, Duration roundTrip) throws IOException {
     this.directory = directory;
-    this.groups = groups;
-    this.machines = any -> new PaddedCounter(snapshotKib);
+    this.source = source;
+this.groups = groups;
+this.commandsPerGroup = source == Source.LOG ? kib * (1024 / COMMAND_BYTES) : 1;
+    this.machines = any -> new PaddedCounter(kib);
     this.link = new DelayedLink(port(LAGGING), port(0), roundTrip);
   }
 
   /**
    * Measures, and prints a line for each round.
    *
-   * @param args data directory, groups, KiB of each snapshot, milliseconds of a round trip, rounds
+   * @param args data directory, groups, KiB that each lacks, milliseconds of a round trip, rounds, source
    */
   public static void main(String[] args) throws Exception {
     int groups = Integer.parseInt(args[1]);
-    int snapshotKib = Integer.parseInt(args[2]);
+    int kib = Integer.parseInt(args[2]);
+Source source = Source.valueOf(args[5]);
     Duration roundTrip = Duration.ofMillis(Integer.parseInt(args[3]));
     for (int round = 0; round < Integer.parseInt(args[4]); round++) {
       try (CatchUpTime cluster =
-          new CatchUpTime(Path.of(args[0], "round-" + round), groups, snapshotKib, roundTrip)) {
+          new CatchUpTime(Path.of(args[0], "round-" + round), source, groups, kib, roundTrip)) {
         cluster.start();
         double seconds = cluster.measure().toNanos() / 1e9;
         System.out.printf(
             "caught up after %.1f s: %.1f groups/s, %.1f MiB/s%n",
-            seconds, groups / seconds, groups / seconds * snapshotKib / 1024);
+            seconds, groups / seconds, groups / seconds * kib / 1024);
       }
     }
   }
@@ -99,16 +107,26 @@ public final class CatchUpTime implements AutoCloseable {
    */
   Duration measure() throws Exception {
     nodes.remove(LAGGING).close();
-    forEachGroup(group -> member(1, group).append(new byte[1]));
+    write();
     await(group -> hasAllCommands(1, group) && hasAllCommands(2, group));
-    forEachGroup(group -> onAllNodes(node -> node.group(group).orElseThrow().server().snapshot()));
+    if (source == Source.SNAPSHOTS) {forEachGroup(group -> onAllNodes(node -> node.group(group).orElseThrow().server().snapshot()));}
     long startNanos = System.nanoTime();
     startNode(LAGGING);
     await(group -> hasAllCommands(LAGGING, group));
     return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
-  private void startNode(int id) throws IOException {
+  /** Writes to the groups in turn, so that their entries are mixed in the log. */
+private void write() {
+Queue<CompletableFuture<?>> outstanding = new ArrayDeque<>();
+for (int i = 0; i < groups * commandsPerGroup; i++) {
+if (outstanding.size() == OUTSTANDING) { outstanding.remove().join(); }
+outstanding.add(member(1, 1 + i % groups).append(new byte[COMMAND_BYTES]));
+}
+outstanding.forEach(CompletableFuture::join);
+}
+
+private void startNode(int id) throws IOException {
     nodes.put(
         id,
         RaftNode.builder(id, directory.resolve("node-" + id), endpoints.get(id))
@@ -129,7 +147,7 @@ public final class CatchUpTime implements AutoCloseable {
   }
 
   private boolean hasAllCommands(int node, int group) {
-    return ((PaddedCounter) member(node, group).stateMachine()).count() == 1;
+    return ((PaddedCounter) member(node, group).stateMachine()).count() == commandsPerGroup;
   }
 
   private CompletableFuture<?> onAllNodes(Function<RaftNode, CompletableFuture<?>> action) {

@@ -1,4 +1,6 @@
 package io.multiraft.bench.catchup;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,14 +10,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CatchUpTimeTest {
-  @Test
-  void thirdNodeCatchesUpBySnapshots(@TempDir Path directory) throws Exception {
-    try (CatchUpTime cluster = new CatchUpTime(directory, 10, 1024, Duration.ofMillis(2))) {
+  @ParameterizedTest
+@EnumSource
+void thirdNodeCatchesUp(CatchUpTime.Source source, @TempDir Path directory) throws Exception {
+    try (CatchUpTime cluster = new CatchUpTime(directory, source, 10, 256, Duration.ofMillis(2))) {
       cluster.start();
       cluster.measure();
       for (int group = 1; group <= 10; group++) {
         cluster.member(3, group).readBarrier().join();
-        assertThat(cluster.member(3, group).status().snapshotIndex()).isPositive();
+        assertThat(cluster.member(3, group).status().snapshotIndex() > 0).isEqualTo(source == CatchUpTime.Source.SNAPSHOTS);
       }
     }
   }
