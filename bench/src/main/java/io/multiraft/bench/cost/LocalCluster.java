@@ -27,8 +27,7 @@ final class LocalCluster implements AutoCloseable {
 
   /** How the client speaks with the nodes. */
   enum Api {
-    LIBRARY,
-    ETCD
+    LIBRARY, TYPED, ETCD
   }
 
   private final int groups;
@@ -40,6 +39,12 @@ final class LocalCluster implements AutoCloseable {
   /** Returns when every group takes requests. */
   LocalCluster(Path directory, Api api, int groups) throws Exception {
     this.groups = groups;
+client = api == Api.TYPED ? new TypedProgram(directory, addresses, groups) : startNodes(directory, api);
+for (int group = 0; group < groups; group++) { client.awaitLeader(group); }
+}
+
+/** Returns their client. */
+private Client startNodes(Path directory, Api api) throws Exception {
     List<CompletableFuture<Void>> added = new ArrayList<>();
     for (int id = 1; id <= NODES; id++) {
       LauncherConfig config = LibraryServer.config(directory.resolve("data-" + id), id, addresses);
@@ -55,10 +60,7 @@ final class LocalCluster implements AutoCloseable {
       }
     }
     CompletableFuture.allOf(added.toArray(CompletableFuture[]::new)).get();
-    client = api == Api.ETCD ? new EtcdClient(addresses, groups) : new LibraryClient(addresses);
-    for (int group = 0; group < groups; group++) {
-      client.awaitLeader(group);
-    }
+    return api == Api.ETCD ? new EtcdClient(addresses, groups) : new LibraryClient(addresses);
   }
 
   /**

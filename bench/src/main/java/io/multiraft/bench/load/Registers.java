@@ -86,9 +86,13 @@ public final class Registers {
   /** The same as it is now; commands are shared and never changed. */
   public Registers copy() {
     Registers copy = new Registers();
-    stored.keySet().forEach(register -> copy.add(register.command, register.version));
-    return copy;
-  }
+    copy.addAll(this);
+return copy; }
+
+/** Adds keys that this does not have yet. */
+public void addAll(Registers others) {
+others.stored.keySet().forEach(register -> add(register.command, register.version));
+}
 
   /** Writes everything, equal states as equal bytes. */
   public void writeTo(DataOutput out) throws IOException {
