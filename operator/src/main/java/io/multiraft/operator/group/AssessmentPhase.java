@@ -146,7 +146,7 @@ final class AssessmentPhase {
           Optional.of(
               context.assessment.bootstrapped()
                   ? AFTER_FIRST_LIST
-                  : Duration.ofSeconds(context.cluster.getSpec().replaceAfterSeconds())));
+                  : membershipStep.untilReplacement(context.group, context.plan, context.cluster)));
     }
   }
 }

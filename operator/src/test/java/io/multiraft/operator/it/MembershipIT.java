@@ -224,12 +224,8 @@ class MembershipIT {
                       .filter(one -> one.reason().equals("MemberUnreachable"))
                       .isPresent());
       assertThat(world.fleet().requests("JOIN")).as("it may come back").isZero();
-      soon()
-          .until(
-              () -> {
-                world.passTime(Duration.ofMinutes(10));
-                return serverIds(world).contains(4);
-              });
+      world.passTime(Duration.ofSeconds(595)); // this reconcile must not start the wait again
+      soon().until(() -> serverIds(world).contains(4));
       soon().until(() -> isSettled(world, group -> nodes(group).size() == 3));
       assertThat(nodes(world)).doesNotContain(lost);
     }

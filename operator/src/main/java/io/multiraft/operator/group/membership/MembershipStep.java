@@ -98,6 +98,21 @@ public final class MembershipStep {
         .collect(Collectors.toSet());
   }
 
+  /** The earliest time from now at which {@link #podsToReplace} has another pod. */
+  public Duration untilReplacement(RaftGroup group, GroupPlan plan, RaftCluster cluster) {
+    ClusterKey key = GroupPlan.cluster(group);
+    Duration replaceAfter = Duration.ofSeconds(cluster.getSpec().replaceAfterSeconds());
+    return untilReplacement(away(key, plan.members(), observer.views(key)), replaceAfter);
+  }
+
+  private static Duration untilReplacement(Map<String, Duration> away, Duration replaceAfter) {
+    return away.values().stream()
+        .filter(time -> time.compareTo(replaceAfter) < 0)
+        .map(replaceAfter::minus)
+        .min(Duration::compareTo)
+        .orElse(replaceAfter);
+  }
+
   /** Takes the next step of a group whose first members are made. */
   public Outcome advance(DesiredMembership who, RaftCluster cluster, GroupMembers members) {
     ClusterKey key = who.cluster();
@@ -158,7 +173,8 @@ public final class MembershipStep {
       findings = List.of(Finding.no(UP_TO_DATE, Reason.ZONES_IGNORED, String.join(", ", ignored)));
     }
     return new Outcome(
-        findings, again.isEmpty() && someoneAway ? Optional.of(replaceAfter) : again);
+        findings,
+        again.isEmpty() && someoneAway ? Optional.of(untilReplacement(away, replaceAfter)) : again);
   }
 
   /** Nobody leaves a node for an even load while the one that it is to go to cannot take it. */
