@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists storages and takes backups outside the reconcilers' threads: at most {@value #AT_ONCE} at a
- * time, one for each name of a RaftBackup. Keeps each result until a reconcile reads it.
+ * Lists storages and takes backups outside the reconcilers' threads: at most {@value #AT_ONCE} of
+ * each at a time, one for each name of a RaftBackup. Keeps each result until a reconcile reads it.
  * Thread-safe.
  */
 final class BackupJobs implements AutoCloseable {
@@ -132,22 +132,27 @@ final class BackupJobs implements AutoCloseable {
   /** Names with a job. A RaftBackup that is created again has the storage of the deleted one. */
   private final Set<String> busyNames = ConcurrentHashMap.newKeySet();
 
-  private final ScheduledExecutorService threads;
+  private final ScheduledExecutorService backups = threads("backup-");
+
+  /** Restores wait for listings, so these must not queue behind backups. */
+  private final ScheduledExecutorService listings = threads("backup-listing-");
 
   /**
    * @param onEnd called when a job has ended, on its thread
    */
   BackupJobs(Consumer<RaftBackup> onEnd) {
     this.onEnd = onEnd;
+  }
+
+  private static ScheduledExecutorService threads(String prefix) {
     AtomicInteger number = new AtomicInteger();
-    this.threads =
-        Executors.newScheduledThreadPool(
-            AT_ONCE,
-            task -> {
-              Thread thread = new Thread(task, "backup-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            });
+    return Executors.newScheduledThreadPool(
+        AT_ONCE,
+        task -> {
+          Thread thread = new Thread(task, prefix + number.incrementAndGet());
+          thread.setDaemon(true);
+          return thread;
+        });
   }
 
   /** What was seen by another spec is forgotten: what failed may work now, and be elsewhere. */
@@ -175,13 +180,17 @@ final class BackupJobs implements AutoCloseable {
             new Seen(seen.generation(), false, Optional.empty(), Optional.empty()));
   }
 
-  /** Starts a job, the only one of the RaftBackup until it has ended. */
-  void begin(RaftBackup backup, Job job) {
-    beginAfter(Duration.ZERO, backup, job);
+  /** Starts a listing, the only job of the RaftBackup until it has ended. */
+  void beginListing(RaftBackup backup, Job job) {
+    begin(listings, Duration.ZERO, backup, job);
   }
 
-  /** Like {@link #begin}. The job counts as running at once, and holds no thread while it waits. */
-  void beginAfter(Duration delay, RaftBackup backup, Job job) {
+  /** The same for a backup. It counts as running at once, and holds no thread while it waits. */
+  void beginBackup(Duration delay, RaftBackup backup, Job job) {
+    begin(backups, delay, backup, job);
+  }
+
+  private void begin(ScheduledExecutorService threads, Duration delay, RaftBackup backup, Job job) {
     Seen before = seen(backup);
     Long generation = backup.getMetadata().getGeneration();
     String uid = backup.getMetadata().getUid();
@@ -242,9 +251,10 @@ final class BackupJobs implements AutoCloseable {
   /** Cancels running jobs and waits a moment for them to delete what they have partly stored. */
   @Override
   public void close() {
-    threads.shutdownNow();
+    listings.shutdownNow();
+    backups.shutdownNow();
     try {
-      threads.awaitTermination(LONGEST_END_SECONDS, TimeUnit.SECONDS);
+      backups.awaitTermination(LONGEST_END_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -107,7 +107,7 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
     boolean mayBegin =
         !seen.running() && seen.failure().filter(last -> now.isBefore(last.again())).isEmpty();
     if (mayBegin && seen.mustBeListed()) {
-      jobs.begin(backup, () -> taking.list(backup));
+      jobs.beginListing(backup, () -> taking.list(backup));
       return UpdateControl.noUpdate();
     }
     if (seen.running() && seen.listing().isEmpty()) {
@@ -127,7 +127,7 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
     }
     boolean isDue = next.filter(time -> !time.isAfter(now)).isPresent();
     if (mayBegin && isDue && !backup.getSpec().paused()) {
-      jobs.beginAfter(Schedule.delay(next.get(), now), backup, () -> taking.backUp(backup));
+      jobs.beginBackup(Schedule.delay(next.get(), now), backup, () -> taking.backUp(backup));
       seen = jobs.seen(backup);
     }
     BackupJobs.Seen latest = seen;

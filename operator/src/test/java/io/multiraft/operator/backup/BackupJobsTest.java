@@ -141,7 +141,7 @@ class BackupJobsTest {
     Instant listed = Instant.parse("2026-12-17T03:00:00Z");
     try (BackupJobs jobs = new BackupJobs(ended::complete)) {
       assertThat(jobs.forgetListingBefore(backup, listed)).as("it never was").isFalse();
-      jobs.begin(backup, () -> new StorageListing(listed, List.of(), List.of()));
+      jobs.beginListing(backup, () -> new StorageListing(listed, List.of(), List.of()));
       ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
       assertThat(jobs.forgetListingBefore(backup, listed)).isFalse();
       assertThat(jobs.seen(backup).mustBeListed()).isFalse();
@@ -157,7 +157,7 @@ class BackupJobsTest {
     CompletableFuture<StorageListing> result = new CompletableFuture<>();
     CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
     try (BackupJobs jobs = new BackupJobs(ended::complete)) {
-      jobs.begin(resource("once", "a"), result::join);
+      jobs.beginListing(resource("once", "a"), result::join);
 
       assertThat(jobs.seen(recreated).running()).isTrue();
       assertThat(jobs.seen(resource("other", "c")).running()).isFalse();
@@ -177,9 +177,9 @@ class BackupJobsTest {
     CountDownLatch ended = new CountDownLatch(3);
     AtomicBoolean ran = new AtomicBoolean();
     try (BackupJobs jobs = new BackupJobs(backup -> ended.countDown())) {
-      jobs.begin(resource("slow", "b"), result::join);
-      jobs.begin(resource("slower", "c"), result::join);
-      jobs.begin(
+      jobs.beginListing(resource("slow", "b"), result::join);
+      jobs.beginListing(resource("slower", "c"), result::join);
+      jobs.beginListing(
           deleted,
           () -> {
             ran.set(true);
@@ -205,10 +205,25 @@ class BackupJobsTest {
     RaftBackup backup = resource("once", "a");
     CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
     try (BackupJobs jobs = new BackupJobs(ended::complete)) {
-      jobs.begin(backup, job);
+      jobs.beginListing(backup, job);
       assertThat(ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isSameAs(backup);
       assertThat(jobs.seen(backup).running()).isFalse();
       return jobs.seen(backup);
+    }
+  }
+
+  @Test
+  void listingsDoNotWaitForBackups() {
+    RaftBackup listed = resource("once", "a");
+    StorageListing empty = new StorageListing(Instant.now(), List.of(), List.of());
+    CompletableFuture<StorageListing> result = new CompletableFuture<>();
+    CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
+    try (BackupJobs jobs = new BackupJobs(ended::complete)) {
+      jobs.beginBackup(Duration.ZERO, resource("slow", "b"), result::join);
+      jobs.beginBackup(Duration.ZERO, resource("slower", "c"), result::join);
+      jobs.beginListing(listed, () -> empty);
+      assertThat(ended).succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS)).isSameAs(listed);
+      result.complete(empty);
     }
   }
 }
