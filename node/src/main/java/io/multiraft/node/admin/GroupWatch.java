@@ -83,30 +83,32 @@ final class GroupWatch extends ChannelInboundHandlerAdapter {
 
   private void schedule() {
     if (scheduled.compareAndSet(false, true)) {
-      context.executor().execute(this::drain);
+      // Unlike a plain task, this runs after the loop has handled its sockets.
+      context.executor().schedule(this::drain, 0, TimeUnit.NANOSECONDS);
     }
   }
 
+  /** Writes one slice of changes; the groups of this event loop wait meanwhile. */
   private void drain() {
     scheduled.set(false);
-    while (context.channel().isWritable()) {
-      lastWritableNanos = System.nanoTime();
-      List<Change> changes = groups.feed().since(cursor, CHANGES_PER_WRITE);
-      if (!changes.isEmpty()) {
-        cursor = changes.get(changes.size() - 1).sequence();
-        write(
-            changes.stream()
-                .filter(change -> !(change.isRemoval() && isListing(change)))
-                .map(this::line)
-                .toList());
-      }
-      if (changes.size() < CHANGES_PER_WRITE) {
-        if (syncedAt >= 0) { // not before, since groups that change move to the end of the list
-          syncedAt = -1;
-          write(List.of(line("synced", cursor)));
-        }
-        return;
-      }
+    if (!context.channel().isWritable()) {
+      return;
+    }
+    lastWritableNanos = System.nanoTime();
+    List<Change> changes = groups.feed().since(cursor, CHANGES_PER_WRITE);
+    if (!changes.isEmpty()) {
+      cursor = changes.get(changes.size() - 1).sequence();
+      write(
+          changes.stream()
+              .filter(change -> !(change.isRemoval() && isListing(change)))
+              .map(this::line)
+              .toList());
+    }
+    if (changes.size() == CHANGES_PER_WRITE) {
+      schedule();
+    } else if (syncedAt >= 0) { // not before, since groups that change move to the end of the list
+      syncedAt = -1;
+      write(List.of(line("synced", cursor)));
     }
   }
 

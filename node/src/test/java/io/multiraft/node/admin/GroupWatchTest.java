@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GroupWatchTest {
-  private static final int GROUPS = 600;
+  private static final int GROUPS = 2_000;
 
   /** A group that changes moves to the end of the list, behind where that ended at first. */
   @Test
@@ -37,6 +37,10 @@ class GroupWatchTest {
     IntStream.rangeClosed(1, GROUPS).forEach(groups.feed()::changed);
     channel.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
     channel.runPendingTasks();
+    assertThat(lines(channel)).as("other work comes between").hasSizeLessThan(GROUPS);
+    for (int turn = 0; turn < GROUPS; turn++) {
+      channel.runPendingTasks();
+    }
 
     List<String> lines = lines(channel);
     assertThat(lines).hasSize(1 + GROUPS + 1).last().asString().contains("\"synced\"");
