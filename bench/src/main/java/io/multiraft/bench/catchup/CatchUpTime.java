@@ -1,6 +1,4 @@
 package io.multiraft.bench.catchup;
-import java.util.ArrayDeque;
-import java.util.Queue;
 
 import io.multiraft.bench.Endpoints;
 import io.multiraft.node.RaftMember;
@@ -12,9 +10,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -28,16 +28,20 @@ public final class CatchUpTime implements AutoCloseable {
   private static final int LAGGING = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int POLL_MILLIS = 20;
-private static final int COMMAND_BYTES = 256;
-private static final int OUTSTANDING = 4096;
+  private static final int COMMAND_BYTES = 256;
+  private static final int OUTSTANDING = 4096;
 
-/** How the third node gets what it lacks. */
-enum Source { SNAPSHOTS, LOG }
+  /** How the third node gets what it lacks. */
+  enum Source {
+    SNAPSHOTS,
+    LOG
+  }
 
   /** Snapshots only on request, and no entries stay behind them for slow followers. */
   private static final SnapshotConfig SNAPSHOTS =
       new SnapshotConfig(
-          Integer.MAX_VALUE, Integer.MAX_VALUE,
+          Integer.MAX_VALUE,
+          Integer.MAX_VALUE,
           0,
           0,
           SnapshotConfig.DEFAULT.maxTakenAtOnce(),
@@ -46,8 +50,8 @@ enum Source { SNAPSHOTS, LOG }
 
   private final Path directory;
   private final Source source;
-private final int groups;
-private final int commandsPerGroup;
+  private final int groups;
+  private final int commandsPerGroup;
   private final StateMachineFactory machines;
 
   /** By node id; 0 is where the third node listens, behind the link. */
@@ -56,11 +60,12 @@ private final int commandsPerGroup;
   private final Map<Integer, RaftNode> nodes = new TreeMap<>();
   private final DelayedLink link;
 
-  CatchUpTime(Path directory, Source source, int groups, int kib, Duration roundTrip) throws IOException {
+  CatchUpTime(Path directory, Source source, int groups, int kib, Duration roundTrip)
+      throws IOException {
     this.directory = directory;
     this.source = source;
-this.groups = groups;
-this.commandsPerGroup = source == Source.LOG ? kib * (1024 / COMMAND_BYTES) : 1;
+    this.groups = groups;
+    this.commandsPerGroup = source == Source.LOG ? kib * (1024 / COMMAND_BYTES) : 1;
     this.machines = any -> new PaddedCounter(kib);
     this.link = new DelayedLink(port(LAGGING), port(0), roundTrip);
   }
@@ -68,12 +73,13 @@ this.commandsPerGroup = source == Source.LOG ? kib * (1024 / COMMAND_BYTES) : 1;
   /**
    * Measures, and prints a line for each round.
    *
-   * @param args data directory, groups, KiB that each lacks, milliseconds of a round trip, rounds, source
+   * @param args data directory, groups, KiB that each lacks, milliseconds of a round trip, rounds,
+   *     source
    */
   public static void main(String[] args) throws Exception {
     int groups = Integer.parseInt(args[1]);
     int kib = Integer.parseInt(args[2]);
-Source source = Source.valueOf(args[5]);
+    Source source = Source.valueOf(args[5]);
     Duration roundTrip = Duration.ofMillis(Integer.parseInt(args[3]));
     for (int round = 0; round < Integer.parseInt(args[4]); round++) {
       try (CatchUpTime cluster =
@@ -109,7 +115,10 @@ Source source = Source.valueOf(args[5]);
     nodes.remove(LAGGING).close();
     write();
     await(group -> hasAllCommands(1, group) && hasAllCommands(2, group));
-    if (source == Source.SNAPSHOTS) {forEachGroup(group -> onAllNodes(node -> node.group(group).orElseThrow().server().snapshot()));}
+    if (source == Source.SNAPSHOTS) {
+      forEachGroup(
+          group -> onAllNodes(node -> node.group(group).orElseThrow().server().snapshot()));
+    }
     long startNanos = System.nanoTime();
     startNode(LAGGING);
     await(group -> hasAllCommands(LAGGING, group));
@@ -117,16 +126,18 @@ Source source = Source.valueOf(args[5]);
   }
 
   /** Writes to the groups in turn, so that their entries are mixed in the log. */
-private void write() {
-Queue<CompletableFuture<?>> outstanding = new ArrayDeque<>();
-for (int i = 0; i < groups * commandsPerGroup; i++) {
-if (outstanding.size() == OUTSTANDING) { outstanding.remove().join(); }
-outstanding.add(member(1, 1 + i % groups).append(new byte[COMMAND_BYTES]));
-}
-outstanding.forEach(CompletableFuture::join);
-}
+  private void write() {
+    Queue<CompletableFuture<?>> outstanding = new ArrayDeque<>();
+    for (int i = 0; i < groups * commandsPerGroup; i++) {
+      if (outstanding.size() == OUTSTANDING) {
+        outstanding.remove().join();
+      }
+      outstanding.add(member(1, 1 + i % groups).append(new byte[COMMAND_BYTES]));
+    }
+    outstanding.forEach(CompletableFuture::join);
+  }
 
-private void startNode(int id) throws IOException {
+  private void startNode(int id) throws IOException {
     nodes.put(
         id,
         RaftNode.builder(id, directory.resolve("node-" + id), endpoints.get(id))
@@ -135,6 +146,7 @@ private void startNode(int id) throws IOException {
             .stateMachines(machines)
             .snapshots(SNAPSHOTS)
             .requestTimeout(PATIENCE)
+            .shutdownTimeout(Duration.ofSeconds(1)) // the third node cannot take over
             .start());
   }
 

@@ -228,4 +228,23 @@ class SnapshotTransferTest {
         .extracting(ResponseFrame::groupId)
         .contains(interrupted);
   }
+
+  @Test
+  void idleGroupSendsFewHeartbeatsWhileItWaits() throws IOException {
+    lag(1, 2);
+    lost = request -> true;
+    restart(3);
+    long term = member(1, 1).status().term();
+    List<Frame> heartbeats = new ArrayList<>();
+    nodes.dropped =
+        frame -> {
+          if (frame.type() == MessageType.APPEND_ENTRIES_REQUEST) {
+            heartbeats.add(frame);
+          }
+          return isLost(frame);
+        };
+    nodes.idle(60);
+    assertThat(heartbeats).as("two followers, every 90 ms instead of 60").hasSizeBetween(36, 42);
+    assertThat(member(3, 1).status().term()).isEqualTo(term);
+  }
 }

@@ -129,8 +129,8 @@ public final class SnapshotSender {
   }
 
   /**
-   * Nodes take turns, so that one that refuses does not hold up the others. So do interrupted
-   * transfers, whose receivers keep the part that they have for a limited time.
+   * Nodes take turns, so that one that refuses only slows the others. So do interrupted transfers,
+   * whose receivers keep the part that they have for a limited time.
    */
   private String lane(int serverId) {
     return interrupted.remove(serverId)

@@ -80,13 +80,17 @@ final class LeaderQuiescence {
     return !unreachable.contains(serverId);
   }
 
+  /** Whether the group has not been used for so long that it should quiesce. */
+  boolean isIdle() {
+    long afterNanos = state.config().quiesceAfterNanos();
+    return afterNanos > 0 && state.isDue(lastActivityNanos + afterNanos);
+  }
+
   /** Whether the group can quiesce: it has been idle for long enough and all logs are equal. */
   boolean canQuiesce() {
-    long afterNanos = state.config().quiesceAfterNanos();
     long lastIndex = state.log().lastIndex();
-    return afterNanos > 0
+    return isIdle()
         && !quiescent
-        && state.isDue(lastActivityNanos + afterNanos)
         && state.commitIndex() == lastIndex
         && state.durability().durableIndex() == lastIndex
         && isQuorumReachable()

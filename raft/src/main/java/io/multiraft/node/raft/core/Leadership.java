@@ -99,6 +99,8 @@ final class Leadership {
       nextHeartbeatNanos = state.nowNanos() + config.heartbeatNanos();
       activeSinceNanos = state.nowNanos();
       quorumDeadlineNanos = activeSinceNanos + config.electionTimeoutNanos();
+    } else if (nextHeartbeatNanos - state.nowNanos() > config.heartbeatNanos()) {
+      nextHeartbeatNanos = state.nowNanos() + config.heartbeatNanos();
     }
   }
 
@@ -340,7 +342,7 @@ final class Leadership {
         quiescence.askFollowers();
       } else {
         quiescence.endRound();
-        replication.sendDueHeartbeats();
+        sendHeartbeats();
       }
     }
     heartbeatDue = false;
@@ -350,6 +352,22 @@ final class Leadership {
       nextHeartbeatNanos = state.nowNanos() + config.heartbeatNanos();
     }
     transfer.flush();
+  }
+
+  /**
+   * A group cannot quiesce while a follower waits for a snapshot. If it is idle, it sends fewer
+   * heartbeats: those of thousands of groups would cost more than the transfers.
+   */
+  private void sendHeartbeats() {
+    if (quiescence.isIdle()
+        && config.heartbeatPauseNanos() > config.heartbeatNanos()
+        && !state.membership().hasNuRaftServer()
+        && replication.onlyAwaitsSnapshots()) {
+      replication.sendHeartbeats(); // to all, or pauses would add up
+      nextHeartbeatNanos = state.nowNanos() + config.heartbeatPauseNanos();
+    } else {
+      replication.sendDueHeartbeats();
+    }
   }
 
   /** Whether {@link #flush} may have messages to send after a response of this follower. */

@@ -393,6 +393,11 @@ final class Progress {
     return mode == Mode.SNAPSHOT && !snapshotRequested && now - snapshotRetryNanos >= 0;
   }
 
+  /** Whether its snapshot is being sent, or waits for its turn. */
+  boolean isSnapshotRequested() {
+    return mode == Mode.SNAPSHOT && snapshotRequested;
+  }
+
   void snapshotRequested() {
     snapshotRequested = true;
   }

@@ -235,6 +235,19 @@ final class Replication {
     return !peer.isRemoved() && peer.isUpToDateWith(state.log().lastIndex(), state.commitIndex());
   }
 
+  /** Whether a follower waits for its snapshot, and all others are up to date. */
+  boolean onlyAwaitsSnapshots() {
+    boolean any = false;
+    for (Progress peer : peers) {
+      if (peer.isSnapshotRequested()) {
+        any = true;
+      } else if (!isUpToDate(peer.serverId())) {
+        return false;
+      }
+    }
+    return any;
+  }
+
   /** The follower sent a response other than to an append. */
   void heard(int serverId) {
     Progress peer = peer(serverId);
