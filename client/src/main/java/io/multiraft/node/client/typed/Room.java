@@ -9,7 +9,10 @@ import java.util.function.BooleanSupplier;
  * waits, so that writes pay nothing for it. Thread-safe.
  */
 final class Room {
-  private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+  private static final long MIN_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  /** Checks become rarer, since an overloaded node has thousands of groups that wait. */
+  private static final long MAX_CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** After a write was refused elsewhere, as by a leader whose queues nobody here can see. */
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -48,13 +51,17 @@ final class Room {
       awaited = new CompletableFuture<>();
       ready = awaited.copy();
     }
-    scheduler.schedule(this::check, CHECK_NANOS);
+    checkAfter(MIN_CHECK_NANOS);
     return ready;
   }
 
-  private void check() {
+  private void checkAfter(long nanos) {
+    scheduler.schedule(() -> check(nanos), nanos);
+  }
+
+  private void check(long lastDelayNanos) {
     if (!isFree()) {
-      scheduler.schedule(this::check, CHECK_NANOS);
+      checkAfter(Math.min(MAX_CHECK_NANOS, lastDelayNanos + lastDelayNanos / 4));
       return;
     }
     CompletableFuture<Void> ready;
