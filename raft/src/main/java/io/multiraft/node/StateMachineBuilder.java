@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  *     StateMachineBuilder.of(TreeMap<String, Long>::new)
  *         .on(ADD, (counts, name) -> counts.merge(name, 1L, Long::sum))
  *         .on(COUNT, (counts, name) -> counts.getOrDefault(name, 0L))
- *         .snapshot(Codec.map(STRING, LONG), Map::copyOf, Map::putAll)
+ *         .snapshot(Codec.map(STRING, LONG), HashMap::new, Map::putAll)
  *         .build();
  * }</pre>
  *
@@ -115,6 +115,18 @@ public final class StateMachineBuilder<M> {
       Function<? super M, ? extends S> take,
       BiConsumer<? super M, ? super S> restore) {
     program.add(level, codec, take, restore);
+    return this;
+  }
+
+  /**
+   * Declares that the handlers and codecs of all commands <em>and queries</em> take only some
+   * microseconds and never block. Small batches of commands then run on the group's event loop,
+   * which makes single writes and writes to many groups faster. A handler that blocks all the same
+   * holds up all groups of that loop; see {@link StateMachine#isQuick}. Members may differ in this
+   * setting.
+   */
+  public StateMachineBuilder<M> quick() {
+    program.setQuick();
     return this;
   }
 

@@ -36,14 +36,17 @@ class TypedGroupTest {
   private static final Command<Void, Void> CLEAR = Command.of(3, NOTHING, NOTHING).since(2);
   private static final Query<String, Long> COUNT = Query.of(1, STRING, LONG);
 
-  private static final StateMachineFactory MACHINES =
-      StateMachineBuilder.of(TreeMap<String, Long>::new)
-          .on(ADD, (counts, name) -> counts.merge(name, 1L, Long::sum))
-          .onVoid(REMOVE, TypedGroupTest::remove)
-          .onVoid(CLEAR, (counts, nothing) -> counts.clear())
-          .on(COUNT, (counts, name) -> counts.getOrDefault(name, 0L))
-          .snapshot(map(STRING, LONG), Map::copyOf, Map::putAll)
-          .build();
+  private static StateMachineBuilder<TreeMap<String, Long>> machines() {
+    return StateMachineBuilder.of(TreeMap<String, Long>::new)
+        .on(ADD, (counts, name) -> counts.merge(name, 1L, Long::sum))
+        .onVoid(REMOVE, TypedGroupTest::remove)
+        .onVoid(CLEAR, (counts, nothing) -> counts.clear())
+        .on(COUNT, (counts, name) -> counts.getOrDefault(name, 0L))
+        .snapshot(map(STRING, LONG), Map::copyOf, Map::putAll);
+  }
+
+  private static final StateMachineFactory MACHINES = machines().build();
+  private static final StateMachineFactory QUICK_MACHINES = machines().quick().build();
 
   @TempDir Path directory;
   private final List<RaftNode> nodes = new ArrayList<>();
@@ -84,7 +87,8 @@ class TypedGroupTest {
   private List<GroupMember> addGroup() throws Exception {
     List<CompletableFuture<GroupMember>> added = new ArrayList<>();
     for (RaftNode node : nodes) {
-      added.add(node.addGroup(1, MACHINES, members));
+      // members may differ in this
+      added.add(node.addGroup(1, added.size() == 1 ? QUICK_MACHINES : MACHINES, members));
     }
     List<GroupMember> group = new ArrayList<>();
     for (CompletableFuture<GroupMember> member : added) {

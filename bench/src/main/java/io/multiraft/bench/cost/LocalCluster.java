@@ -27,7 +27,10 @@ final class LocalCluster implements AutoCloseable {
 
   /** How the client speaks with the nodes. */
   enum Api {
-    LIBRARY, TYPED, ETCD
+    LIBRARY,
+    TYPED,
+    TYPED_QUICK,
+    ETCD
   }
 
   private final int groups;
@@ -39,12 +42,19 @@ final class LocalCluster implements AutoCloseable {
   /** Returns when every group takes requests. */
   LocalCluster(Path directory, Api api, int groups) throws Exception {
     this.groups = groups;
-client = api == Api.TYPED ? new TypedProgram(directory, addresses, groups) : startNodes(directory, api);
-for (int group = 0; group < groups; group++) { client.awaitLeader(group); }
-}
+    client =
+        switch (api) {
+          case TYPED, TYPED_QUICK ->
+              new TypedProgram(directory, addresses, groups, api == Api.TYPED_QUICK);
+          case LIBRARY, ETCD -> startNodes(directory, api);
+        };
+    for (int group = 0; group < groups; group++) {
+      client.awaitLeader(group);
+    }
+  }
 
-/** Returns their client. */
-private Client startNodes(Path directory, Api api) throws Exception {
+  /** Returns their client. */
+  private Client startNodes(Path directory, Api api) throws Exception {
     List<CompletableFuture<Void>> added = new ArrayList<>();
     for (int id = 1; id <= NODES; id++) {
       LauncherConfig config = LibraryServer.config(directory.resolve("data-" + id), id, addresses);

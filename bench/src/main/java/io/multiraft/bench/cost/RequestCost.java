@@ -1,5 +1,4 @@
 package io.multiraft.bench.cost;
-import java.util.Set;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.multiraft.bench.load.Request;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * {@code bench/cost}: what a request costs, by kind of thread. Other work on the machine disturbs
@@ -27,7 +27,8 @@ public final class RequestCost {
    * Prints a line for each round; the first ones are for the compilers.
    *
    * @param args data directory, groups, outstanding requests, rounds, requests in a round, and what
-   *     they are: writes (of the Java client), typed-writes or typed-reads (of members), puts or gets (of an etcd client)
+   *     they are: writes (of the Java client), typed-writes, quick-writes or typed-reads (of
+   *     members), puts or gets (of an etcd client)
    */
   public static void main(String[] args) throws Exception {
     Path directory = Files.createDirectories(Path.of(args[0]));
@@ -35,12 +36,13 @@ public final class RequestCost {
     int outstanding = Integer.parseInt(args[2]);
     LocalCluster.Api api =
         switch (args[5]) {
-case "writes" -> LocalCluster.Api.LIBRARY;
-case "typed-writes", "typed-reads" -> LocalCluster.Api.TYPED;
-case "puts", "gets" -> LocalCluster.Api.ETCD;
-default -> throw new IllegalArgumentException("unknown requests: " + args[5]);
-};
-Request request = Set.of("gets", "typed-reads").contains(args[5]) ? Request.GET : Request.PUT;
+          case "writes" -> LocalCluster.Api.LIBRARY;
+          case "typed-writes", "typed-reads" -> LocalCluster.Api.TYPED;
+          case "quick-writes" -> LocalCluster.Api.TYPED_QUICK;
+          case "puts", "gets" -> LocalCluster.Api.ETCD;
+          default -> throw new IllegalArgumentException("unknown requests: " + args[5]);
+        };
+    Request request = Set.of("gets", "typed-reads").contains(args[5]) ? Request.GET : Request.PUT;
     try (LocalCluster cluster = new LocalCluster(directory, api, groups)) {
       for (int round = 0; round < Integer.parseInt(args[3]); round++) {
         measure(cluster, request, outstanding, Long.parseLong(args[4]));

@@ -27,6 +27,7 @@ public final class Program<M> {
   private final IntObjectMap<Handler<M, ?, ?>> queries = new IntObjectHashMap<>();
   private final NavigableMap<Integer, SnapshotFormat<M, ?>> formats = new TreeMap<>();
   private int knownLevel = 1;
+  private boolean quick;
 
   public Program(Supplier<? extends M> empty) {
     this.empty = empty;
@@ -71,6 +72,15 @@ public final class Program<M> {
       throw new IllegalArgumentException("two snapshot formats for level " + level);
     }
     knownLevel = Math.max(knownLevel, level);
+  }
+
+  /** Declares that no handler or codec of a command or query takes long. */
+  public void setQuick() {
+    quick = true;
+  }
+
+  boolean isQuick() {
+    return quick;
   }
 
   public boolean hasSnapshots() {

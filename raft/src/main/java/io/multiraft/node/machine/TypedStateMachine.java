@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
@@ -30,9 +29,10 @@ import java.util.function.Supplier;
 public final class TypedStateMachine<M> implements StateMachine, DescribedState {
   private static final int COMPARISON_FORMAT = 1;
   private static final int BUFFER_BYTES = 64 << 10;
+  private static final int MAX_QUICK_BYTES = 64 << 10;
 
   private final Program<M> program;
-  private final ReadWriteLock lock = new ReentrantReadWriteLock();
+  private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private Replica<M> replica;
 
   /** Whether a command threw, so that the state may be half changed. Guarded by the lock. */
@@ -71,6 +71,19 @@ public final class TypedStateMachine<M> implements StateMachine, DescribedState 
    */
   public void setMember(Supplier<Optional<RaftServer>> running) {
     member = running;
+  }
+
+  /** Not during a query. The event loop still waits for one that begins right after this check. */
+  @Override
+  public boolean isQuick(List<CommittedEntry> batch) {
+    if (!program.isQuick()) {
+      return false;
+    }
+    long bytes = 0;
+    for (int i = 0; i < batch.size(); i++) {
+      bytes += batch.get(i).payload().length;
+    }
+    return bytes <= MAX_QUICK_BYTES && lock.getReadLockCount() == 0;
   }
 
   @Override

@@ -20,11 +20,14 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** State machines and the bytes that reach them. */
@@ -168,5 +171,32 @@ class TypedStateMachineTest {
         .hasMessage("command 1 was declared with other codecs before");
     assertThatThrownBy(() -> StateMachineBuilder.of(HashMap<String, Long>::new).build())
         .hasMessage("a state machine needs a snapshot format");
+  }
+
+  private static List<CommittedEntry> batchOf(int bytes) {
+    return List.of(new CommittedEntry(1, 1, new byte[bytes]));
+  }
+
+  @Test
+  void isQuickOnlyIfDeclaredForSmallBatchesBetweenQueries() {
+    assertThat(machine.isQuick(batchOf(10))).isFalse();
+    AtomicReference<StateMachine> quick = new AtomicReference<>();
+    List<Boolean> duringQuery = new ArrayList<>();
+    quick.set(
+        StateMachineBuilder.of(AtomicLong::new)
+            .on(
+                COUNT,
+                (sum, name) -> {
+                  duringQuery.add(quick.get().isQuick(batchOf(10)));
+                  return sum.get();
+                })
+            .snapshot(LONG, AtomicLong::get, AtomicLong::set)
+            .quick()
+            .build()
+            .create(1));
+    quick.get().query(call(COUNT.number(), new byte[] {0, 0, 0, 1, 'x'}));
+    assertThat(duringQuery).containsExactly(false);
+    assertThat(quick.get().isQuick(batchOf(10))).isTrue();
+    assertThat(quick.get().isQuick(batchOf(1 << 20))).isFalse();
   }
 }
