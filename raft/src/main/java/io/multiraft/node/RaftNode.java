@@ -44,6 +44,7 @@ import java.util.function.UnaryOperator;
 public final class RaftNode implements AutoCloseable {
   private final RaftLauncher launcher;
   private final Callbacks callbacks;
+  private final Callbacks results;
   private final Callbacks listenerCalls;
   private final Duration shutdownTimeout;
   private final Optional<GroupEvents> events;
@@ -53,6 +54,7 @@ public final class RaftNode implements AutoCloseable {
   private RaftNode(RaftLauncher launcher, Callbacks callbacks, Builder builder) {
     this.launcher = launcher;
     this.callbacks = callbacks;
+    results = callbacks.batching(launcher.groups().eventLoops());
     shutdownTimeout = builder.shutdownTimeout;
     listenerCalls = builder.listeners.isEmpty() ? callbacks : builder.callbacks("listener");
     events =
@@ -132,7 +134,7 @@ public final class RaftNode implements AutoCloseable {
                 id,
                 launcher.groups(),
                 this::hasEnded,
-                callbacks,
+                results,
                 wanted -> launcher.setMembers(groupId, wanted)));
   }
 

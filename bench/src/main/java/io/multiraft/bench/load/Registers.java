@@ -87,12 +87,13 @@ public final class Registers {
   public Registers copy() {
     Registers copy = new Registers();
     copy.addAll(this);
-return copy; }
+    return copy;
+  }
 
-/** Adds keys that this does not have yet. */
-public void addAll(Registers others) {
-others.stored.keySet().forEach(register -> add(register.command, register.version));
-}
+  /** Adds keys that this does not have yet. */
+  public void addAll(Registers others) {
+    others.stored.keySet().forEach(register -> add(register.command, register.version));
+  }
 
   /** Writes everything, equal states as equal bytes. */
   public void writeTo(DataOutput out) throws IOException {

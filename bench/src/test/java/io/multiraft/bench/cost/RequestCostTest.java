@@ -80,6 +80,13 @@ class RequestCostTest {
   }
 
   @Test
+  void aTypedWriteToEachOfManyGroups() throws Exception {
+    try (LocalCluster cluster = new LocalCluster(directory, Api.TYPED, 100)) {
+      check(cluster, Request.PUT, 100, 1_000, new Cost(12_000, 1.5, 1.2, 0.4));
+    }
+  }
+
+  @Test
   void oneRequestOfAnEtcdClientAtATime() throws Exception {
     try (LocalCluster cluster = new LocalCluster(directory, Api.ETCD, 1)) {
       check(cluster, Request.PUT, 1, 100, new Cost(50_000, 19, 13, 4));

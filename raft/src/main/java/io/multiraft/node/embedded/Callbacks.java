@@ -1,5 +1,8 @@
 package io.multiraft.node.embedded;
 
+import io.multiraft.node.group.loop.BatchingExecutor;
+import io.netty.channel.EventLoop;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -39,6 +42,16 @@ public final class Callbacks implements Executor, AutoCloseable {
   public static Callbacks onOwnThreads(String name) {
     ForkJoinPool threads = CallbackThreads.create(name);
     return new Callbacks(threads, Optional.of(threads));
+  }
+
+  /**
+   * Returns a view for the results of requests, which these event loops pass on in batches. An
+   * executor of the program still gets each task by itself.
+   */
+  public Callbacks batching(List<EventLoop> loops) {
+    return ownThreads.isEmpty()
+        ? this
+        : on(new BatchingExecutor(loops, tasks -> SharedTasks.execute(tasks, this)));
   }
 
   /** Runs a task, elsewhere if the executor refuses it: nobody may wait for it in vain. */

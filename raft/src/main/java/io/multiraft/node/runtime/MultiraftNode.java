@@ -204,7 +204,12 @@ public final class MultiraftNode {
                 services.plainGroupId(),
                 services.nuRaftPeerMeta()),
             stateMachines,
-            new WorkerThreads(config.applyThreads(), threads::daemons, this::fail),
+            new WorkerThreads(
+                config.applyThreads(),
+                config.snapshots().maxTakenAtOnce(),
+                transport.eachLoop(),
+                threads::daemons,
+                this::fail),
             RandomGenerator::getDefault);
     closeSteps.push(groups::close);
     probes = new NodeMonitoring(groups, log, () -> failure().map(MultiraftNode::describe));

@@ -54,6 +54,11 @@ final class SimulatedWorkers implements Workers {
   }
 
   @Override
+  public Executor reserve() {
+    return apply();
+  }
+
+  @Override
   public Executor queries() {
     return apply();
   }

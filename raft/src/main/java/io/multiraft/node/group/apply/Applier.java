@@ -112,7 +112,7 @@ public final class Applier {
     this.pools = pools;
     this.loop = loop;
     this.outcome = outcome;
-    this.current = new CurrentStateMachine(name, factory, saved, pools.apply());
+    this.current = new CurrentStateMachine(name, factory, saved, pools.closers());
     this.recovery = new StateRecovery(saved);
     this.batches = new BatchApplier(log, hash, pools.nanoTime());
     begin();

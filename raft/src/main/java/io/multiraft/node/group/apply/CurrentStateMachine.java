@@ -25,7 +25,7 @@ final class CurrentStateMachine {
   private final String name;
   private final Supplier<StateMachine> factory;
   private final StateSource saved;
-  private final Executor closer;
+  private final Supplier<Executor> closers;
 
   @Prefetched private volatile StateMachineRef ref;
 
@@ -37,14 +37,14 @@ final class CurrentStateMachine {
 
   /**
    * @param name of the group, for messages
-   * @param closer closes state machines
+   * @param closers returns what closes one state machine
    */
   CurrentStateMachine(
-      String name, Supplier<StateMachine> factory, StateSource saved, Executor closer) {
+      String name, Supplier<StateMachine> factory, StateSource saved, Supplier<Executor> closers) {
     this.name = name;
     this.factory = factory;
     this.saved = saved;
-    this.closer = closer;
+    this.closers = closers;
     create();
   }
 
@@ -54,6 +54,7 @@ final class CurrentStateMachine {
         machine instanceof OnDiskStateMachine onDisk
             ? Optional.of(new DiskState(onDisk, saved.directory()))
             : Optional.empty();
+    Executor closer = closers.get();
     ref = new StateMachineRef(machine, disk, ended -> closer.execute(() -> close(ended)));
   }
 

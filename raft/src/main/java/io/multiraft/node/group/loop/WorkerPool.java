@@ -1,10 +1,12 @@
 package io.multiraft.node.group.loop;
 
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -22,7 +24,11 @@ final class WorkerPool implements Executor, AutoCloseable {
   @SuppressWarnings("UnnecessaryLambda") // known by its identity
   private static final Runnable END = () -> {};
 
-  private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+  /** A permit for each task. A blocking queue could not take several with one signal. */
+  private final Semaphore available = new Semaphore(0);
+
   private final Set<Worker> workers = new LinkedHashSet<>();
   private final String name;
   private final ThreadFactory factory;
@@ -67,11 +73,18 @@ final class WorkerPool implements Executor, AutoCloseable {
   @Override
   public void execute(Runnable task) {
     tasks.add(task);
+    available.release();
+  }
+
+  /** Wakes workers only once all tasks are queued. */
+  void executeAll(List<Runnable> batch) {
+    tasks.addAll(batch);
+    available.release(batch.size());
   }
 
   /** Like {@link #execute}, but returns false instead of dropping a task after {@link #close}. */
   boolean tryExecute(Runnable task) {
-    tasks.add(task); // first: if the pool is still open afterwards, the task is ahead of every END
+    execute(task); // first: if the pool is still open afterwards, the task is ahead of every END
     return !closed || !tasks.remove(task);
   }
 
@@ -101,7 +114,7 @@ final class WorkerPool implements Executor, AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    workers.forEach(worker -> tasks.add(END));
+    workers.forEach(worker -> execute(END));
   }
 
   /** Whether the worker should continue; false if it was replaced. */
@@ -120,8 +133,9 @@ final class WorkerPool implements Executor, AutoCloseable {
     public void run() {
       try {
         do {
-          Runnable task = tasks.take();
-          if (task == END) {
+          available.acquire();
+          Runnable task = tasks.poll();
+          if (task == END || task == null) { // null: taken back after close
             return;
           }
           taskSinceNanos = System.nanoTime();

@@ -3,6 +3,7 @@ package io.multiraft.node.group.loop;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Executors for blocking tasks of a node's groups.
@@ -11,6 +12,7 @@ import java.util.function.LongSupplier;
  * @param queries like {@code apply}, but throws once the node is closed
  * @param longTasks writes, reads and restores snapshots
  * @param logReads reads entries from disk
+ * @param closers returns what closes one state machine, see {@link Workers#reserve}
  * @param nanoTime the node's clock
  */
 public record WorkerPools(
@@ -18,6 +20,7 @@ public record WorkerPools(
     Executor queries,
     Executor longTasks,
     Executor logReads,
+    Supplier<Executor> closers,
     LongSupplier nanoTime) {
   /** A task without progress for this long counts as stuck. */
   public static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(10);

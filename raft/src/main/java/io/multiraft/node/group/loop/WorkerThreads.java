@@ -1,37 +1,61 @@
 package io.multiraft.node.group.loop;
 
 import io.multiraft.node.RaftException;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Worker threads that apply entries, and a few for long tasks and for reading the log. Stuck
  * threads are replaced.
  */
 public final class WorkerThreads implements Workers {
+  private static final Logger LOG = LoggerFactory.getLogger(WorkerThreads.class);
   private static final int MAX_STUCK_WORKERS = 16;
-  private static final int LONG_TASK_THREADS = 2;
+  private static final int MAX_SNAPSHOT_WRITERS = 16;
+
+  /** So that large snapshots that are being written leave threads for transfers and restores. */
+  static final int EXTRA_LONG_TASK_THREADS = 2;
+
+  private static final Duration RESERVED_TASKS_WAIT = Duration.ofSeconds(1);
   private static final int LOG_READ_THREADS = 2;
 
   private final WorkerPool apply;
+  private final Executor applyInBatches;
   private final WorkerPool longTasks;
   private final WorkerPool logReads;
   private final Consumer<Throwable> onFatal;
+
+  /** Reserved tasks that have not ended. Guarded by this. */
+  private int reserved;
 
   /**
    * Starts the threads.
    *
    * @param applyThreads number of threads that apply entries
+   * @param snapshotWriters how many snapshots are written at a time
+   * @param loops pass on their tasks for state machines in batches
    * @param factories returns what creates the threads of a pool, given its name
    * @param onFatal receives errors after which the process must end
    */
   public WorkerThreads(
-      int applyThreads, Function<String, ThreadFactory> factories, Consumer<Throwable> onFatal) {
+      int applyThreads,
+      int snapshotWriters,
+      List<EventLoop> loops,
+      Function<String, ThreadFactory> factories,
+      Consumer<Throwable> onFatal) {
     this.onFatal = onFatal;
     this.apply = pool("apply", applyThreads, factories);
-    this.longTasks = pool("snapshots", LONG_TASK_THREADS, factories);
+    this.applyInBatches = new BatchingExecutor(loops, apply::executeAll);
+    int longTaskThreads = Math.min(snapshotWriters, MAX_SNAPSHOT_WRITERS) + EXTRA_LONG_TASK_THREADS;
+    this.longTasks = pool("snapshots", longTaskThreads, factories);
     this.logReads = pool("log-reader", LOG_READ_THREADS, factories);
   }
 
@@ -42,7 +66,42 @@ public final class WorkerThreads implements Workers {
 
   @Override
   public Executor apply() {
-    return apply;
+    return applyInBatches;
+  }
+
+  @Override
+  public synchronized Executor reserve() {
+    reserved++;
+    return this::executeReserved;
+  }
+
+  private void executeReserved(Runnable task) {
+    apply.execute(
+        () -> {
+          task.run();
+          reservedEnded();
+        });
+  }
+
+  private synchronized void reservedEnded() {
+    if (--reserved == 0) {
+      notifyAll();
+    }
+  }
+
+  private synchronized void awaitReserved(Duration wait) {
+    long leftNanos = wait.toNanos();
+    long deadlineNanos = System.nanoTime() + leftNanos;
+    try {
+      for (; reserved > 0 && leftNanos > 0; leftNanos = deadlineNanos - System.nanoTime()) {
+        TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (reserved > 0) {
+      LOG.warn("Timed out closing {} state machines", reserved);
+    }
   }
 
   @Override
@@ -82,6 +141,11 @@ public final class WorkerThreads implements Workers {
 
   @Override
   public void close() {
+    close(RESERVED_TASKS_WAIT);
+  }
+
+  void close(Duration wait) {
+    awaitReserved(wait);
     apply.close();
     longTasks.close();
     logReads.close();

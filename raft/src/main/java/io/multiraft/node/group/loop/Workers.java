@@ -11,6 +11,12 @@ public interface Workers extends AutoCloseable {
   Executor apply();
 
   /**
+   * Like {@link #apply}, for the one later task that closes a state machine. {@link #close} waits a
+   * moment for it.
+   */
+  Executor reserve();
+
+  /**
    * Like {@link #apply}, for tasks that a caller waits for. Throws {@link
    * io.multiraft.node.RaftException} instead of dropping a task after {@link #close}.
    */

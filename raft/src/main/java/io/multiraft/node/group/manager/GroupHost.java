@@ -160,7 +160,12 @@ public final class GroupHost implements AutoCloseable {
     CatchUpWindows catchUp = new CatchUpWindows(raftConfig.limits().maxInFlightBytes(), clock);
     WorkerPools pools =
         new WorkerPools(
-            workers.apply(), workers.queries(), workers.longTasks(), workers.logReads(), clock);
+            workers.apply(),
+            workers.queries(),
+            workers.longTasks(),
+            workers.logReads(),
+            workers::reserve,
+            clock);
     ReplicaContext context =
         new ReplicaContext(
             self,

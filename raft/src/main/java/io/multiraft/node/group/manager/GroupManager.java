@@ -21,6 +21,7 @@ import io.multiraft.node.log.RecoveredState;
 import io.multiraft.node.port.shared.ClientRules;
 import io.multiraft.node.port.shared.RaftGroupDispatcher;
 import io.multiraft.node.wire.ResultCode;
+import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,8 @@ public final class GroupManager {
   /** The loop of the executor. */
   private final GroupEventLoop loop;
 
+  private final List<EventLoop> eventLoops;
+
   private final Tombstones tombstones;
   private final CustomLogStorages customLogs = new CustomLogStorages();
 
@@ -72,6 +75,7 @@ public final class GroupManager {
     this.tombstones = tombstones;
     this.context = context;
     this.loop = loops.get(0);
+    this.eventLoops = loops.stream().map(GroupEventLoop::eventLoop).toList();
     this.executor = loop.eventLoop();
     registry = new GroupRegistry(tombstones, recovered.highestGroupIdSeen());
     admission = new GroupAdmission(context.self(), context.stateMachines(), tombstones, customLogs);
@@ -331,6 +335,11 @@ public final class GroupManager {
   /** Changes of groups, for watchers. */
   public ChangeFeed feed() {
     return context.feed();
+  }
+
+  /** Those on which the groups run. */
+  public List<EventLoop> eventLoops() {
+    return eventLoops;
   }
 
   /**

@@ -52,7 +52,8 @@ class ApplierOnDiskTest {
         new Saved(),
         new ListLog(() -> log),
         new StateHasher(4),
-        new WorkerPools(tasks::add, tasks::add, tasks::add, tasks::add, System::nanoTime),
+        new WorkerPools(
+            tasks::add, tasks::add, tasks::add, tasks::add, () -> tasks::add, System::nanoTime),
         tasks::add,
         new Outcome());
   }

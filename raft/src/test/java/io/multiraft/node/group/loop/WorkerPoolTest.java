@@ -107,4 +107,20 @@ class WorkerPoolTest {
       throw new AssertionError(e);
     }
   }
+
+  @Test
+  void blockedTaskDoesNotHoldUpItsBatch() throws Exception {
+    Semaphore second = new Semaphore(0);
+    Semaphore first = new Semaphore(0);
+    try (WorkerPool pool = new WorkerPool("test", DAEMONS, 2, 0, STUCK_NANOS, fatal::add)) {
+      pool.executeAll(
+          List.of(
+              () -> {
+                second.acquireUninterruptibly();
+                first.release();
+              },
+              second::release));
+      await(first, 1);
+    }
+  }
 }

@@ -2,36 +2,75 @@ package io.multiraft.node.group.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class WorkerThreadsTest {
+  private static final int SNAPSHOT_WRITERS = 3;
+
+  private final WorkerThreads workers =
+      new WorkerThreads(1, SNAPSHOT_WRITERS, List.of(), pool -> Thread::new, t -> {});
+  private final CompletableFuture<Void> end = new CompletableFuture<>();
+  private final CountDownLatch other = new CountDownLatch(1);
+
+  @AfterEach
+  void close() {
+    end.complete(null);
+    workers.close();
+  }
+
+  private void blockLongTasks(int count) throws InterruptedException {
+    CountDownLatch begun = new CountDownLatch(count);
+    for (int i = 0; i < count; i++) {
+      workers
+          .longTasks()
+          .execute(
+              () -> {
+                begun.countDown();
+                end.join();
+              });
+    }
+    assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void transfersRunWhileAllSnapshotsAreWritten() throws Exception {
+    blockLongTasks(SNAPSHOT_WRITERS);
+    workers.longTasks().execute(other::countDown);
+    assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
   @Test
   void longTasksOfOthersRunDespiteStuckOnes() throws Exception {
-    CountDownLatch begun = new CountDownLatch(2);
-    CountDownLatch end = new CountDownLatch(1);
-    CountDownLatch other = new CountDownLatch(1);
-    try (WorkerThreads workers = new WorkerThreads(1, pool -> Thread::new, t -> {})) {
-      for (int i = 0; i < 2; i++) {
-        workers
-            .longTasks()
-            .execute(
-                () -> {
-                  begun.countDown();
-                  try {
-                    end.await();
-                  } catch (InterruptedException e) {
-                    throw new AssertionError(e);
-                  }
-                });
-      }
-      workers.longTasks().execute(other::countDown);
-      assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
-      workers.replaceStuck(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
-      assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
-    } finally {
-      end.countDown();
-    }
+    blockLongTasks(SNAPSHOT_WRITERS + WorkerThreads.EXTRA_LONG_TASK_THREADS);
+    workers.longTasks().execute(other::countDown);
+    workers.replaceStuck(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+    assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void closeWaitsForReservedTask() throws Exception {
+    Executor reserved = workers.reserve();
+    Thread closing = new Thread(() -> workers.close(Duration.ofHours(1)));
+    closing.start();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> closing.getState() == Thread.State.TIMED_WAITING);
+    reserved.execute(other::countDown);
+    assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
+    Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> !closing.isAlive());
+  }
+
+  @Test
+  void closeGivesUpOnReservedTask() {
+    workers.reserve();
+    assertThat(CompletableFuture.runAsync(workers::close)).succeedsWithin(Duration.ofMinutes(1));
   }
 }

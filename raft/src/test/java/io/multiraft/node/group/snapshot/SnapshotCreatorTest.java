@@ -74,7 +74,12 @@ class SnapshotCreatorTest {
     SnapshotStore store = SnapshotStore.open(files, Path.of("/data"), 0);
     WorkerPools pools =
         new WorkerPools(
-            poolTasks::add, poolTasks::add, poolTasks::add, poolTasks::add, () -> nowNanos);
+            poolTasks::add,
+            poolTasks::add,
+            poolTasks::add,
+            poolTasks::add,
+            () -> poolTasks::add,
+            () -> nowNanos);
     saved =
         new DurableSnapshots(
             7, store, log, BEGINNING, DurableSnapshots.find(store, 7, Optional.empty()));
