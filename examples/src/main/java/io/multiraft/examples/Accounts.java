@@ -53,7 +53,7 @@ public final class Accounts {
   }
 
   private Map<String, Long> copy() {
-    return Map.copyOf(balances);
+    return new HashMap<>(balances);
   }
 
   private void fill(Map<String, Long> saved) {

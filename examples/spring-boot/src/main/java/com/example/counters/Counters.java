@@ -22,7 +22,7 @@ final class Counters {
           .on(VALUE, Counters::value)
           .snapshot(
               map(STRING, LONG),
-              counters -> Map.copyOf(counters.values),
+              counters -> new HashMap<>(counters.values),
               (counters, saved) -> counters.values.putAll(saved))
           .build();
 
