@@ -36,8 +36,8 @@ class TypedGroupTest {
   private static final Command<Void, Void> CLEAR = Command.of(3, NOTHING, NOTHING).since(2);
   private static final Query<String, Long> COUNT = Query.of(1, STRING, LONG);
 
-  private static StateMachineBuilder<TreeMap<String, Long>> machines() {
-    return StateMachineBuilder.of(TreeMap<String, Long>::new)
+  private static StateMachineBuilder<Map<String, Long>> machines() {
+    return StateMachineBuilder.<Map<String, Long>>of(TreeMap::new)
         .on(ADD, (counts, name) -> counts.merge(name, 1L, Long::sum))
         .onVoid(REMOVE, TypedGroupTest::remove)
         .onVoid(CLEAR, (counts, nothing) -> counts.clear())
