@@ -30,12 +30,16 @@ final class ApplyCursor {
   /** These entries, the next ones, are applied. */
   void advance(List<LogEntry> entries) {
     // Each term begins with a configuration, and only the last one counts.
-    for (int i = entries.size() - 1; i >= 0; i--) {
+    // Upwards: Java's compiled code for a loop down to 0 fails a check here, and is thrown away.
+    int last = -1;
+    for (int i = 0; i < entries.size(); i++) {
       if (entries.get(i).type() == EntryType.CONF) {
-        ByteBuffer payload = ByteBuffer.wrap(entries.get(i).payload());
-        config = ConfigCodec.decodeConfig(payload).withLogIndex(index + 1 + i);
-        break;
+        last = i;
       }
+    }
+    if (last >= 0) {
+      ByteBuffer payload = ByteBuffer.wrap(entries.get(last).payload());
+      config = ConfigCodec.decodeConfig(payload).withLogIndex(index + 1 + last);
     }
     if (!entries.isEmpty()) {
       index += entries.size();

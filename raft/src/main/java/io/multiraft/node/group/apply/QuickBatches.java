@@ -41,8 +41,9 @@ final class QuickBatches {
   void took(long nanos) {
     if (nanos > SLOW_NANOS) {
       credit = (int) Math.max(-MAX_DEBT, credit - nanos / NANOS_PER_CREDIT);
-    } else if (credit < MAX_CREDIT) {
-      credit++;
+    } else {
+      // No branch: Java would compile its callers again when the first group reaches the limit.
+      credit = Math.min(MAX_CREDIT, credit + 1);
     }
   }
 }
