@@ -30,7 +30,7 @@ final class ForwardedProposal implements PeerResponse {
   private final PendingProposal proposal;
   private final boolean toNuRaftLeader;
 
-  private ForwardedProposal(
+  ForwardedProposal(
       ReplicaHandle group, Listener listener, PendingProposal proposal, boolean toNuRaftLeader) {
     this.group = group;
     this.listener = listener;
