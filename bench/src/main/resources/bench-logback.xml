@@ -5,6 +5,8 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
     </encoder>
   </appender>
+  <!-- Its warnings say that the benchmark uses no TLS, twice for each node. -->
+  <logger name="io.multiraft.node.runtime.MultiraftNode" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>
   </root>
