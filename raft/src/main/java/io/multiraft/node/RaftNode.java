@@ -364,7 +364,7 @@ public final class RaftNode implements AutoCloseable {
      *
      * @param loops event loops, shared by connections and groups; by default one less than the
      *     processors, from 1 to 8
-     * @param apply threads that apply committed entries
+     * @param apply threads that apply committed entries; as many queries of a group run at a time
      */
     public Builder threads(int loops, int apply) {
       node.threads(loops, apply);

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * Executors for blocking tasks of a node's groups.
  *
  * @param apply runs state machines: many short tasks
- * @param queries like {@code apply}, but throws once the node is closed
+ * @param queries runs queries; throws once the node is closed
  * @param longTasks writes, reads and restores snapshots
  * @param logReads reads entries from disk
  * @param closers returns what closes one state machine, see {@link Workers#reserve}

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Worker threads that apply entries, and a few for long tasks and for reading the log. Stuck
+ * Worker threads that apply entries, and others for queries, long tasks and reading the log. Stuck
  * threads are replaced.
  */
 public final class WorkerThreads implements Workers {
@@ -29,6 +29,7 @@ public final class WorkerThreads implements Workers {
 
   private final WorkerPool apply;
   private final Executor applyInBatches;
+  private final WorkerPool queries;
   private final WorkerPool longTasks;
   private final WorkerPool logReads;
   private final Consumer<Throwable> onFatal;
@@ -39,7 +40,7 @@ public final class WorkerThreads implements Workers {
   /**
    * Starts the threads.
    *
-   * @param applyThreads number of threads that apply entries
+   * @param applyThreads number of threads that apply entries, and that a group's queries may use
    * @param snapshotWriters how many snapshots are written at a time
    * @param loops pass on their tasks for state machines in batches
    * @param factories returns what creates the threads of a pool, given its name
@@ -54,6 +55,7 @@ public final class WorkerThreads implements Workers {
     this.onFatal = onFatal;
     this.apply = pool("apply", applyThreads, factories);
     this.applyInBatches = new BatchingExecutor(loops, apply::executeAll);
+    this.queries = pool("query", applyThreads + 1, factories); // one is left for other groups
     int longTaskThreads = Math.min(snapshotWriters, MAX_SNAPSHOT_WRITERS) + EXTRA_LONG_TASK_THREADS;
     this.longTasks = pool("snapshots", longTaskThreads, factories);
     this.logReads = pool("log-reader", LOG_READ_THREADS, factories);
@@ -107,7 +109,7 @@ public final class WorkerThreads implements Workers {
   @Override
   public Executor queries() {
     return task -> {
-      if (!apply.tryExecute(task)) {
+      if (!queries.tryExecute(task)) {
         throw new RaftException(RaftException.Reason.STOPPED, "the node was closed");
       }
     };
@@ -130,6 +132,7 @@ public final class WorkerThreads implements Workers {
 
   void replaceStuck(long nowNanos) {
     apply.replaceStuck(nowNanos);
+    queries.replaceStuck(nowNanos);
     longTasks.replaceStuck(nowNanos);
     logReads.replaceStuck(nowNanos);
   }
@@ -147,6 +150,7 @@ public final class WorkerThreads implements Workers {
   void close(Duration wait) {
     awaitReserved(wait);
     apply.close();
+    queries.close();
     longTasks.close();
     logReads.close();
   }

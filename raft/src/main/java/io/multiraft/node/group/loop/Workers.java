@@ -17,7 +17,7 @@ public interface Workers extends AutoCloseable {
   Executor reserve();
 
   /**
-   * Like {@link #apply}, for tasks that a caller waits for. Throws {@link
+   * Runs queries, which may take long and must not delay writes. Throws {@link
    * io.multiraft.node.RaftException} instead of dropping a task after {@link #close}.
    */
   Executor queries();

@@ -26,32 +26,45 @@ class WorkerThreadsTest {
     workers.close();
   }
 
-  private void blockLongTasks(int count) throws InterruptedException {
+  private void block(Executor pool, int count) throws InterruptedException {
     CountDownLatch begun = new CountDownLatch(count);
     for (int i = 0; i < count; i++) {
-      workers
-          .longTasks()
-          .execute(
-              () -> {
-                begun.countDown();
-                end.join();
-              });
+      pool.execute(
+          () -> {
+            begun.countDown();
+            end.join();
+          });
     }
     assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
   void transfersRunWhileAllSnapshotsAreWritten() throws Exception {
-    blockLongTasks(SNAPSHOT_WRITERS);
+    block(workers.longTasks(), SNAPSHOT_WRITERS);
     workers.longTasks().execute(other::countDown);
     assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
   void longTasksOfOthersRunDespiteStuckOnes() throws Exception {
-    blockLongTasks(SNAPSHOT_WRITERS + WorkerThreads.EXTRA_LONG_TASK_THREADS);
+    block(workers.longTasks(), SNAPSHOT_WRITERS + WorkerThreads.EXTRA_LONG_TASK_THREADS);
     workers.longTasks().execute(other::countDown);
     workers.replaceStuck(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+    assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void queriesOfOthersRunDespiteStuckOnes() throws Exception {
+    block(workers.queries(), 2);
+    workers.queries().execute(other::countDown);
+    workers.replaceStuck(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
+    assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void entriesAreAppliedWhileAllQueryThreadsAreBusy() throws Exception {
+    block(workers.queries(), 2);
+    workers.apply().execute(other::countDown);
     assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
