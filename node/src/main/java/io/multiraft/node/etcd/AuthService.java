@@ -148,18 +148,19 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   public void authenticate(
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
     GroupEndpoint group = CallContext.GROUP.get();
-    calls.answerLater(
+    // as in etcd, a burst of logins may take longer than other requests
+    calls.answerWithoutTimeout(
         observer,
-        group
-            .server()
-            .readBarrier()
-            .thenCompose(current -> logIn(group.restoredStore().auth(), request)),
+        calls
+            .withTimeout(group.server().readBarrier())
+            .thenCompose(current -> logIn(group, request)),
         token ->
             AuthenticateResponse.newBuilder().setHeader(header(group)).setToken(token).build());
   }
 
   /** Returns a token. */
-  private CompletableFuture<String> logIn(AuthState auth, AuthenticateRequest request) {
+  private CompletableFuture<String> logIn(GroupEndpoint group, AuthenticateRequest request) {
+    AuthState auth = group.restoredStore().auth();
     if (!auth.isEnabled()) {
       return CompletableFuture.failedFuture(new KvException(KvError.AUTHENTICATION_DISABLED));
     }
@@ -171,7 +172,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
       return CompletableFuture.failedFuture(NO_PASSWORD_USER.asRuntimeException());
     }
     return passwords
-        .matches(request.getPassword(), user.get().passwordHash())
+        .matches(group.server().groupId(), request.getPassword(), user.get().passwordHash())
         .thenCompose(
             matches ->
                 matches

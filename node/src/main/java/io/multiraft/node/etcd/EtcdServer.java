@@ -96,6 +96,7 @@ public final class EtcdServer implements AutoCloseable {
   private final IncompleteMessages incompleteMessages;
   private final ExecutorService workers;
   private final ExecutorService readers;
+  private final Passwords passwords;
   private final int workerThreads;
   private final PeriodicChecks periodicTasks;
   private final Server server;
@@ -131,6 +132,7 @@ public final class EtcdServer implements AutoCloseable {
         Executors.newFixedThreadPool(workerThreads, new DefaultThreadFactory("etcd-worker", true));
     readers =
         Executors.newFixedThreadPool(workerThreads, new DefaultThreadFactory("etcd-reader", true));
+    passwords = new Passwords(Math.max(1, workerThreads / 2));
     connectionRegistry =
         new ConnectionRegistry(readBudget, () -> new FairExecutor(readers, workerThreads));
     periodicTasks = new PeriodicChecks("etcd-timer", onFatal);
@@ -148,7 +150,7 @@ public final class EtcdServer implements AutoCloseable {
                 watches,
                 leases,
                 new LockService(calls, workers),
-                new AuthService(calls, releases, new Passwords(Math.max(1, workerThreads / 2))),
+                new AuthService(calls, releases, passwords),
                 new ElectionService(calls, workers, leaders),
                 health.service(),
                 ProtoReflectionServiceV1.newInstance()),
@@ -372,6 +374,7 @@ public final class EtcdServer implements AutoCloseable {
     server.shutdownNow();
     localChannel.shutdownNow();
     localServer.shutdownNow();
+    passwords.close();
     stop(readers);
     stop(workers);
   }

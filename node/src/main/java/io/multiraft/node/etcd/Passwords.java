@@ -7,23 +7,18 @@ import io.grpc.Status;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
  * Hashes passwords with bcrypt, which is slow on purpose. So it has threads of its own: many logins
  * must not hold up the requests of other groups.
  */
-final class Passwords {
+final class Passwords implements AutoCloseable {
   /** As etcd's default. */
   private static final int COST = 10;
 
@@ -41,31 +36,20 @@ final class Passwords {
 
   private static final int IDLE_SECONDS = 10;
 
-  /** Few enough that all are hashed before their requests time out. */
-  private static final int MAX_WAITING_PER_THREAD = 50;
-
-  /** With a digest, so that the time of a comparison tells nothing about the password. */
-  private record Check(ByteString hash, ByteString passwordDigest) {}
-
   private final ThreadPoolExecutor threads;
-
-  /** The checks that are queued or running. */
-  private final Map<Check, CompletableFuture<Boolean>> pending = new ConcurrentHashMap<>();
+  private final PasswordQueue queue;
 
   Passwords(int maxThreads) {
-    this(maxThreads, new DefaultThreadFactory("etcd-passwords", true));
-  }
-
-  Passwords(int maxThreads, ThreadFactory factory) {
     threads =
         new ThreadPoolExecutor(
             maxThreads,
             maxThreads,
             IDLE_SECONDS,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(maxThreads * MAX_WAITING_PER_THREAD),
-            factory);
+            new LinkedBlockingQueue<>(), // gets a few tasks of the queue at a time
+            new DefaultThreadFactory("etcd-passwords", true));
     threads.allowCoreThreadTimeOut(true);
+    queue = new PasswordQueue(threads, maxThreads);
   }
 
   /** Returns the hash of a new password; fails with the status for the client. */
@@ -77,7 +61,8 @@ final class Passwords {
               .withDescription("the password has more than " + MAX_BYTES + " bytes")
               .asRuntimeException());
     }
-    return run(() -> ByteString.copyFrom(BCrypt.with(BCrypt.Version.VERSION_2A).hash(COST, bytes)));
+    return queue.hash(
+        () -> ByteString.copyFrom(BCrypt.with(BCrypt.Version.VERSION_2A).hash(COST, bytes)));
   }
 
   /**
@@ -117,7 +102,7 @@ final class Passwords {
    * Returns whether this is the password with the hash; fails with the status for the client. Other
    * callers may get the same future, so it must not be cancelled.
    */
-  CompletableFuture<Boolean> matches(String password, ByteString hash) {
+  CompletableFuture<Boolean> matches(int groupId, String password, ByteString hash) {
     int cost = cost(hash);
     if (cost > MAX_CHECKED_COST) {
       return CompletableFuture.failedFuture(
@@ -128,27 +113,12 @@ final class Passwords {
               .asRuntimeException());
     }
     byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
-    return bytes.length > MAX_BYTES
-        ? CompletableFuture.completedFuture(false)
-        : verify(bytes, hash);
-  }
-
-  /**
-   * Concurrent logins with the same password share one check, as when all replicas of a program
-   * start. Not while the queue is full: a refusal would then tell at no cost that a guess is wrong.
-   */
-  private synchronized CompletableFuture<Boolean> verify(byte[] password, ByteString hash) {
-    if (threads.getQueue().remainingCapacity() == 0) {
-      return refusal();
+    if (bytes.length > MAX_BYTES) {
+      return CompletableFuture.completedFuture(false);
     }
-    Check check = new Check(hash, ByteString.copyFrom(AuthTokens.sign(hash, password)));
-    CompletableFuture<Boolean> result = pending.get(check);
-    if (result == null) {
-      result = run(() -> BCrypt.verifyer().verify(password, hash.toByteArray()).verified);
-      pending.put(check, result);
-      result.whenComplete((verified, failure) -> pending.remove(check));
-    }
-    return result;
+    return queue.check(
+        new PasswordQueue.Login(groupId, hash, ByteString.copyFrom(AuthTokens.sign(hash, bytes))),
+        () -> BCrypt.verifyer().verify(bytes, hash.toByteArray()).verified);
   }
 
   /** Returns 0 if this is not a bcrypt hash, which no password matches. */
@@ -160,19 +130,9 @@ final class Passwords {
     }
   }
 
-  private <T> CompletableFuture<T> run(Supplier<T> work) {
-    try {
-      return CompletableFuture.supplyAsync(work, threads);
-    } catch (RejectedExecutionException e) {
-      return refusal();
-    }
-  }
-
-  /** With RESOURCE_EXHAUSTED, etcd's Go client ends the watches that it logs in for. */
-  private static <T> CompletableFuture<T> refusal() {
-    return CompletableFuture.failedFuture(
-        Status.UNAVAILABLE
-            .withDescription("too many passwords are being checked; try again later")
-            .asRuntimeException());
+  /** Drops the passwords that wait; their futures never complete. */
+  @Override
+  public void close() {
+    threads.shutdownNow();
   }
 }

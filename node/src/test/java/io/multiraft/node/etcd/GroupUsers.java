@@ -36,7 +36,13 @@ record GroupUsers(InMemoryGroup group) {
   }
 
   void add(String user) {
-    change(AuthChange.USER_ADD, AuthUserAddRequest.newBuilder().setName(user));
+    add(user, ByteString.EMPTY);
+  }
+
+  void add(String user, ByteString passwordHash) {
+    change(
+        AuthChange.USER_ADD,
+        AuthUserAddRequest.newBuilder().setName(user).setPasswordBytes(passwordHash));
     change(AuthChange.ROLE_ADD, AuthRoleAddRequest.newBuilder().setName(user));
     change(
         AuthChange.USER_GRANT_ROLE,

@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,30 +19,20 @@ class PasswordsTest {
   private static final String SALT_AND_DIGEST =
       "YfD2GaFxaZfyfQ99tr4hf.8U9HjHqRizvSGvU2TBI8vb/2R9seQNi";
 
-  private static final ByteString SECRET_HASH =
-      ByteString.copyFromUtf8("$2a$04$" + SALT_AND_DIGEST);
-
   private final Passwords passwords = new Passwords(1);
-  private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-  /** Checks nothing until it is released. */
-  private final Passwords held =
-      new Passwords(
-          1,
-          work ->
-              new Thread(
-                  () -> {
-                    released.join();
-                    work.run();
-                  }));
+  @AfterEach
+  void close() {
+    passwords.close();
+  }
 
   @Test
   void acceptsUpTo72Bytes() {
     String longest = "x".repeat(72);
     ByteString hash = passwords.hash(longest).join();
-    assertThat(passwords.matches(longest, hash).join()).isTrue();
-    assertThat(passwords.matches("x".repeat(71), hash).join()).isFalse();
-    assertThat(passwords.matches(longest + "x", hash).join()).isFalse();
+    assertThat(passwords.matches(1, longest, hash).join()).isTrue();
+    assertThat(passwords.matches(1, "x".repeat(71), hash).join()).isFalse();
+    assertThat(passwords.matches(1, longest + "x", hash).join()).isFalse();
     assertThatThrownBy(() -> passwords.hash(longest + "x").join())
         .hasMessageContaining("the password has more than 72 bytes");
   }
@@ -62,8 +51,8 @@ class PasswordsTest {
     hashes.forEach(
         (password, hash) -> {
           ByteString stored = ByteString.copyFromUtf8(hash);
-          assertThat(passwords.matches(password, stored).join()).as(password).isTrue();
-          assertThat(passwords.matches("other", stored).join()).as(password).isFalse();
+          assertThat(passwords.matches(1, password, stored).join()).as(password).isTrue();
+          assertThat(passwords.matches(1, "other", stored).join()).as(password).isFalse();
         });
   }
 
@@ -71,14 +60,14 @@ class PasswordsTest {
   @Test
   void checksImportedHashOfHigherCost() {
     byte[] hash = BCrypt.withDefaults().hash(13, "secret".getBytes(StandardCharsets.UTF_8));
-    assertThat(passwords.matches("secret", ByteString.copyFrom(hash)).join()).isTrue();
+    assertThat(passwords.matches(1, "secret", ByteString.copyFrom(hash)).join()).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"$2a$17$", "$2x$20$", "$2y$31$"})
   void refusesToCheckTooCostlyHash(String prefix) {
     CompletableFuture<Boolean> login =
-        passwords.matches("secret", ByteString.copyFromUtf8(prefix + SALT_AND_DIGEST));
+        passwords.matches(1, "secret", ByteString.copyFromUtf8(prefix + SALT_AND_DIGEST));
     assertThat(login).isCompletedExceptionally();
     assertThatThrownBy(login::join)
         .hasMessageContaining("FAILED_PRECONDITION")
@@ -88,7 +77,7 @@ class PasswordsTest {
 
   @Test
   void malformedHashMatchesNoPassword() {
-    assertThat(passwords.matches("secret", ByteString.copyFromUtf8("x")).join()).isFalse();
+    assertThat(passwords.matches(1, "secret", ByteString.copyFromUtf8("x")).join()).isFalse();
   }
 
   private static String base64(String hash) {
@@ -106,7 +95,7 @@ class PasswordsTest {
   void changeWithoutPasswordAndHashMatchesNoPassword() {
     ByteString hash = passwords.hashForChange("", "").join();
     assertThat(hash.isEmpty()).as("an empty hash could never be changed again").isFalse();
-    assertThat(passwords.matches("", hash).join()).isFalse();
+    assertThat(passwords.matches(1, "", hash).join()).isFalse();
   }
 
   @Test
@@ -125,42 +114,14 @@ class PasswordsTest {
   }
 
   @Test
-  void refusesMoreThanCanBeHashedInTime() {
-    List<CompletableFuture<ByteString>> many = new ArrayList<>();
-    while (many.size() < 10_000
-        && many.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
-      many.add(passwords.hash("secret"));
-    }
-    assertThat(many).anyMatch(CompletableFuture::isCompletedExceptionally);
-    assertThat(many.get(0).join().size()).isEqualTo(60);
-    many.forEach(waiting -> waiting.cancel(false));
-  }
-
-  @Test
-  void equalLoginsShareACheck() {
+  void concurrentLoginsGetTheirOwnResults() {
+    ByteString secret = passwords.hash("secret").join();
+    ByteString other = passwords.hash("other").join();
     List<CompletableFuture<Boolean>> logins =
-        Stream.generate(() -> held.matches("secret", SECRET_HASH)).limit(500).toList();
-    CompletableFuture<Boolean> wrong = held.matches("other", SECRET_HASH);
-    CompletableFuture<Boolean> otherUser = held.matches("secret", passwords.hash("other").join());
-    released.complete(null);
-
-    assertThat(logins).allMatch(CompletableFuture::join);
-    assertThat(wrong.join()).isFalse();
-    assertThat(otherUser.join()).isFalse();
-    assertThat(held.matches("secret", SECRET_HASH))
-        .as("nothing is kept")
-        .isNotSameAs(logins.get(0));
-  }
-
-  @Test
-  void fullQueueRefusesTheRightPasswordToo() {
-    held.matches("secret", SECRET_HASH);
-    for (int i = 0; i < 100; i++) {
-      held.matches("guess-" + i, SECRET_HASH);
-    }
-    CompletableFuture<Boolean> rightGuess = held.matches("secret", SECRET_HASH);
-    released.complete(null);
-
-    assertThatThrownBy(rightGuess::join).hasMessageContaining("UNAVAILABLE");
+        List.of(
+            passwords.matches(1, "secret", secret),
+            passwords.matches(1, "other", secret),
+            passwords.matches(1, "secret", other));
+    assertThat(logins).extracting(CompletableFuture::join).containsExactly(true, false, false);
   }
 }
