@@ -3,6 +3,8 @@ package io.multiraft.node;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.tls.TlsConfig;
 import io.multiraft.node.raft.EntryType;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Limits for clients that are silent or slow, announce large messages, or do not read. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -169,6 +173,50 @@ class PortLimitsTest {
         .until(() -> all.stream().filter(RawClient::isClosedByNode).count() == 10);
     assertThat(connect(PLAIN).http("GET", "/readyz", Optional.empty())).startsWith("200");
     assertThat(cluster.refused(PLAIN, "too-many-of-one-address")).isEqualTo(10);
+  }
+
+  /** From a trusted proxy, only the limit for all connections applies. */
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, 100, too-many-connections", "127.0.0.2, 50, too-many-of-one-address"})
+  void clientsCannotLockOutPeersAndProbes(String source, int limit, String reason)
+      throws Exception {
+    start(100, 1_000, 60_000, 64 << 20, 30);
+    for (int i = 0; i < limit; i++) {
+      connectFrom(source).send(IncompleteCalls.PREFACE);
+    }
+
+    awaitOpenConnections(limit);
+    RawClient grpc = connectFrom(source);
+    grpc.send(IncompleteCalls.PREFACE);
+    grpc.awaitClose();
+    awaitOpenConnections(limit);
+    assertThat(connectFrom(source).http("POST", "/v3/kv/range", Optional.empty())).isEmpty();
+    assertThat(refusedAt(reason)).isEqualTo(2);
+
+    awaitOpenConnections(limit);
+    assertThat(connectFrom(source).http("GET", "/readyz", Optional.empty())).startsWith("200");
+    awaitOpenConnections(limit);
+    for (int i = 0; i < limit / 50; i++) {
+      assertThat(connectFrom(source).hello(10 + i)).isPresent();
+    }
+    connectFrom(source).awaitClose();
+    assertThat(refusedAt(reason)).as("the reserve is used up").isEqualTo(3);
+  }
+
+  private RawClient connectFrom(String source) throws IOException {
+    RawClient client = RawClient.plain(cluster.address(PLAIN), source);
+    open.add(client);
+    return client;
+  }
+
+  private void awaitOpenConnections(int count) {
+    Gauge connections = cluster.meters(PLAIN).get("multiraft.port.connections").gauge();
+    Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> connections.value() == count);
+  }
+
+  private double refusedAt(String reason) {
+    MeterRegistry meters = cluster.meters(PLAIN);
+    return meters.get("multiraft.port.refused").tag("reason", reason).counter().count();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.multiraft.node;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.multiraft.node.etcd.EtcdServerConfig;
 import io.multiraft.node.etcd.forward.NodeAddresses;
 import io.multiraft.node.group.AddResult;
@@ -13,6 +14,7 @@ import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.runtime.MultiraftNode;
 import io.multiraft.node.runtime.NodeServices;
+import io.multiraft.node.runtime.PortServiceProvider.Protocols;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -44,6 +46,7 @@ final class TlsCluster implements AutoCloseable {
   private final Set<Integer> secured = new HashSet<>();
   private final Map<Integer, Integer> ports = new TreeMap<>();
   private final Map<Integer, MultiraftNode> nodes = new TreeMap<>();
+  private final Map<Integer, MeterRegistry> meters = new TreeMap<>();
   private final Map<Integer, NodeRef> refs = new TreeMap<>();
 
   TlsCluster(
@@ -111,13 +114,11 @@ final class TlsCluster implements AutoCloseable {
     ServerServices services = new ServerServices();
     NodeAddresses others =
         NodeAddresses.of(ports.values().stream().map(port -> "127.0.0.1:" + port).toList());
+    Protocols protocols =
+        services.protocols(config, etcd.apply(EtcdProtocol.defaultConfig(config)), others);
     MultiraftNode node =
-        MultiraftNode.start(
-            config,
-            services.keyValueStores(),
-            NodeServices.of(
-                services.protocols(
-                    config, etcd.apply(EtcdProtocol.defaultConfig(config)), others)));
+        MultiraftNode.start(config, services.keyValueStores(), NodeServices.of(protocols));
+    meters.put(id, protocols.meters());
     nodes.put(id, node);
     refs.put(id, node.self());
   }
@@ -132,6 +133,11 @@ final class TlsCluster implements AutoCloseable {
 
   MultiraftNode node(int id) {
     return nodes.get(id);
+  }
+
+  /** Returns a node's metrics without connecting to it. */
+  MeterRegistry meters(int id) {
+    return meters.get(id);
   }
 
   /** Reads a sample of a node's metrics as an administrator; 0 if it does not exist. */

@@ -3,6 +3,7 @@ package io.multiraft.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.wire.FrameLimits;
@@ -14,6 +15,7 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -142,6 +144,33 @@ class ClientFramesTest {
       assertThat(peer.receive().resultCode()).isEqualTo(ResultCode.OK);
     } finally {
       mayAnswer.countDown();
+    }
+  }
+
+  @Test
+  void clientCannotUseConnectionsReservedForPeers() throws Exception {
+    int limit = 50;
+    PortLimits limits = new PortLimits(limit, limit, 100, 60_000, 1 << 20, 8 << 20, 60, 9, 1 << 20);
+    nodes =
+        new Launchers(
+            directory,
+            1,
+            config ->
+                LauncherConfig.of(
+                    Launchers.node(
+                            config.node().dataDirectory(), 1, config.node().listen().getPort())
+                        .limits(limits)
+                        .build()));
+    List<FramePeer> clients = new ArrayList<>();
+    try {
+      for (int i = 0; i <= limit; i++) {
+        clients.add(new FramePeer(nodes.endpoint(1)));
+        assertThat(clients.get(i).helloAsClient()).isEqualTo(i < limit);
+      }
+    } finally {
+      for (FramePeer client : clients) {
+        client.close();
+      }
     }
   }
 

@@ -3,8 +3,9 @@ package io.multiraft.node.port;
 /**
  * Limits of the shared port.
  *
- * @param maxConnections open connections; further ones are closed at once
- * @param maxConnectionsPerAddress open connections from one address, except trusted proxies
+ * @param maxConnections open connections; further ones are closed. Peers, probes and the admin API
+ *     may open 2 % more
+ * @param maxConnectionsPerAddress the same for each address, except trusted proxies
  * @param maxUndetectedConnections open connections whose protocol is not detected yet; a further
  *     one replaces the oldest of them
  * @param detectionTimeoutMillis timeout for detecting the protocol, including TLS and a PROXY

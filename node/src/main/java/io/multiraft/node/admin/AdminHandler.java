@@ -152,6 +152,12 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private void callEtcd(
       ChannelHandlerContext context, FullHttpRequest request, JsonGateway gateway) {
     if (etcd == null) {
+      Optional<String> limit = ConnectionAttributes.exceededLimit(context.channel());
+      if (limit.isPresent()) {
+        metrics.refused(limit.get(), context.channel(), "");
+        context.close();
+        return;
+      }
       etcd = gateway.connect(context);
     }
     callingEtcd = true;

@@ -4,6 +4,7 @@ import io.multiraft.node.port.tls.Identity;
 import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
 /** Attributes of a connection that the port sets before the protocol's handlers take over. */
@@ -38,7 +39,18 @@ public final class ConnectionAttributes {
   static final AttributeKey<PortMetrics> METRICS =
       AttributeKey.valueOf(ConnectionAttributes.class, "metrics");
 
+  static final AttributeKey<String> EXCEEDED_LIMIT =
+      AttributeKey.valueOf(ConnectionAttributes.class, "exceededLimit");
+
   private ConnectionAttributes() {}
+
+  /**
+   * If the connection was accepted beyond a limit, returns the reason for which it must be refused
+   * once it turns out to be a client's.
+   */
+  public static Optional<String> exceededLimit(Channel channel) {
+    return Optional.ofNullable(channel.attr(EXCEEDED_LIMIT).get());
+  }
 
   /** Counts a connection that a protocol closed because of invalid input. */
   public static void countClosed(Channel channel, String reason) {

@@ -1,5 +1,6 @@
 package io.multiraft.node.port.shared;
 
+import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.TrustedProxies;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
@@ -8,30 +9,57 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Limits the open connections of each address. Trusted proxies, which serve many clients, have no
- * limit. Thread-safe.
+ * Limits the open connections, in total and of each address. Trusted proxies, which serve many
+ * clients, have no limit of their own. Beyond each limit is a reserve that clients cannot use, so
+ * that they cannot lock out peers and probes. Thread-safe.
  */
-final class ConnectionsByAddress {
-  private final Map<InetAddress, Integer> open = new ConcurrentHashMap<>();
-  private final TrustedProxies proxies;
-  private final int max;
+final class ConnectionLimits {
+  /** The reserve is 2 % of a limit. */
+  private static final int CONNECTIONS_PER_RESERVED = 50;
 
-  ConnectionsByAddress(TrustedProxies proxies, int max) {
+  private final Map<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
+  private final PortLimits limits;
+  private final TrustedProxies proxies;
+  private final PortMetrics metrics;
+
+  ConnectionLimits(PortLimits limits, TrustedProxies proxies, PortMetrics metrics) {
+    this.limits = limits;
     this.proxies = proxies;
-    this.max = max;
+    this.metrics = metrics;
   }
 
-  /** Counts a connection until it is closed. Returns false if its address has too many. */
+  /** Counts a connection until it is closed. Returns false if it must be closed at once. */
   boolean admits(Channel channel) {
+    int ofAddress = countForAddress(channel);
+    int open = metrics.opened();
+    channel.closeFuture().addListener(closed -> metrics.closed());
+    return fits(channel, open, limits.maxConnections(), "too-many-connections")
+        && fits(channel, ofAddress, limits.maxConnectionsPerAddress(), "too-many-of-one-address");
+  }
+
+  private boolean fits(Channel channel, int open, int limit, String reason) {
+    if (open - limit > limit / CONNECTIONS_PER_RESERVED) {
+      metrics.refused(reason, channel, (open - 1) + " are open");
+      return false;
+    }
+    if (open > limit) {
+      channel.attr(ConnectionAttributes.EXCEEDED_LIMIT).setIfAbsent(reason);
+    }
+    return true;
+  }
+
+  /** Returns how many the connection's address has open, or 0 if it has no limit. */
+  private int countForAddress(Channel channel) {
     if (!(channel.remoteAddress() instanceof InetSocketAddress remote)
         || proxies.trusts(remote.getAddress())) {
-      return true;
+      return 0;
     }
     InetAddress address = remote.getAddress();
-    int now = open.merge(address, 1, Integer::sum);
+    int open = byAddress.merge(address, 1, Integer::sum);
     channel
         .closeFuture()
-        .addListener(closed -> open.computeIfPresent(address, (a, n) -> n == 1 ? null : n - 1));
-    return now <= max;
+        .addListener(
+            closed -> byAddress.computeIfPresent(address, (a, n) -> n == 1 ? null : n - 1));
+    return open;
   }
 }

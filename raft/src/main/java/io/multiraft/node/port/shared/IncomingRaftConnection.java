@@ -244,6 +244,11 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
       close("client-refused", identity + " may not use groups with Raft frames");
       return;
     }
+    Optional<String> limit = ConnectionAttributes.exceededLimit(context.channel());
+    if (limit.isPresent()) {
+      close(limit.get(), "");
+      return;
+    }
     isClient = true;
     applyHello(hello);
     slot.respond(plain.withMeta(peering.ownHello().toBytes()));

@@ -49,7 +49,10 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     if (startsWith(in, RAFT_MARKER)) {
       detection.handOver(context, "raft", protocols.raft());
     } else if (startsWith(in, HTTP2_PREFACE)) {
-      detection.handOver(context, "http2", protocols.http2());
+      ConnectionAttributes.exceededLimit(context.channel())
+          .ifPresentOrElse(
+              reason -> refuse(in, reason),
+              () -> detection.handOver(context, "http2", protocols.http2()));
     } else if (startsWithMethod(in)) {
       detection.handOver(context, "http1", protocols.http1());
     } else if (startsWith(in, TLS_RECORD)) {

@@ -71,8 +71,8 @@ public final class SharedPort implements AutoCloseable {
     SharedPort[] port = new SharedPort[1];
     UndetectedConnections undetected =
         new UndetectedConnections(rules.limits().maxUndetectedConnections());
-    ConnectionsByAddress byAddress =
-        new ConnectionsByAddress(rules.trustedProxies(), rules.limits().maxConnectionsPerAddress());
+    ConnectionLimits limits =
+        new ConnectionLimits(rules.limits(), rules.trustedProxies(), rules.metrics());
     ChannelFuture bound =
         new ServerBootstrap()
             .group(transport.loops())
@@ -87,7 +87,7 @@ public final class SharedPort implements AutoCloseable {
                   @Override
                   protected void initChannel(Channel channel) {
                     marks.accept(channel);
-                    accepted(channel, port, rules, byAddress, undetected);
+                    accepted(channel, port, rules, limits, undetected);
                   }
                 })
             .register();
@@ -104,18 +104,9 @@ public final class SharedPort implements AutoCloseable {
       Channel channel,
       SharedPort[] port,
       PortRules rules,
-      ConnectionsByAddress byAddress,
+      ConnectionLimits limits,
       UndetectedConnections undetected) {
-    PortMetrics metrics = rules.metrics();
-    int open = metrics.opened();
-    channel.closeFuture().addListener(closed -> metrics.closed());
-    if (open > rules.limits().maxConnections()) {
-      metrics.refused("too-many-connections", channel, (open - 1) + " are open");
-      channel.close();
-      return;
-    }
-    if (!byAddress.admits(channel)) {
-      metrics.refused("too-many-of-one-address", channel, "limit per address reached");
+    if (!limits.admits(channel)) {
       channel.close();
       return;
     }
