@@ -203,6 +203,21 @@ class PortLimitsTest {
     assertThat(refusedAt(reason)).as("the reserve is used up").isEqualTo(3);
   }
 
+  @Test
+  void silentConnectionsCannotFillTheReserve() throws Exception {
+    start(200, 1_000, 60_000, 64 << 20, 30);
+    for (int i = 0; i < 100; i++) {
+      connectFrom("127.0.0.2");
+    }
+    awaitOpenConnections(100);
+    RawClient silent = connectFrom("127.0.0.2");
+    awaitOpenConnections(101);
+
+    RawClient probe = connectFrom("127.0.0.2");
+    silent.awaitClose();
+    assertThat(probe.http("GET", "/readyz", Optional.empty())).startsWith("200");
+  }
+
   private RawClient connectFrom(String source) throws IOException {
     RawClient client = RawClient.plain(cluster.address(PLAIN), source);
     open.add(client);

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Limits the open connections, in total and of each address. Trusted proxies, which serve many
- * clients, have no limit of their own. Beyond each limit is a reserve that clients cannot use, so
- * that they cannot lock out peers and probes. Thread-safe.
+ * clients, have no limit of their own. Beyond each limit is a reserve for peers and probes, in
+ * which the connections of clients are closed as soon as they are recognized. Thread-safe.
  */
 final class ConnectionLimits {
   /** The reserve is 2 % of a limit. */
@@ -21,11 +21,27 @@ final class ConnectionLimits {
   private final PortLimits limits;
   private final TrustedProxies proxies;
   private final PortMetrics metrics;
+  private final UndetectedConnections undetected;
+  private final UndetectedConnections undetectedInReserve;
 
   ConnectionLimits(PortLimits limits, TrustedProxies proxies, PortMetrics metrics) {
     this.limits = limits;
     this.proxies = proxies;
     this.metrics = metrics;
+    this.undetected = new UndetectedConnections(limits.maxUndetectedConnections());
+    int smallerLimit = Math.min(limits.maxConnections(), limits.maxConnectionsPerAddress());
+    this.undetectedInReserve =
+        new UndetectedConnections(Math.max(1, smallerLimit / CONNECTIONS_PER_RESERVED / 2));
+  }
+
+  /**
+   * Returns where an admitted connection waits for its detection. Silent ones and TLS handshakes
+   * get only half of the reserve, so that new ones replace them.
+   */
+  UndetectedConnections undetectedFor(Channel channel) {
+    return ConnectionAttributes.exceededLimit(channel).isPresent()
+        ? undetectedInReserve
+        : undetected;
   }
 
   /** Counts a connection until it is closed. Returns false if it must be closed at once. */

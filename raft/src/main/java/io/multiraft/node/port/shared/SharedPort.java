@@ -69,8 +69,6 @@ public final class SharedPort implements AutoCloseable {
       Consumer<Channel> marks)
       throws IOException {
     SharedPort[] port = new SharedPort[1];
-    UndetectedConnections undetected =
-        new UndetectedConnections(rules.limits().maxUndetectedConnections());
     ConnectionLimits limits =
         new ConnectionLimits(rules.limits(), rules.trustedProxies(), rules.metrics());
     ChannelFuture bound =
@@ -87,7 +85,7 @@ public final class SharedPort implements AutoCloseable {
                   @Override
                   protected void initChannel(Channel channel) {
                     marks.accept(channel);
-                    accepted(channel, port, rules, limits, undetected);
+                    accepted(channel, port, rules, limits);
                   }
                 })
             .register();
@@ -101,17 +99,13 @@ public final class SharedPort implements AutoCloseable {
   }
 
   private static void accepted(
-      Channel channel,
-      SharedPort[] port,
-      PortRules rules,
-      ConnectionLimits limits,
-      UndetectedConnections undetected) {
+      Channel channel, SharedPort[] port, PortRules rules, ConnectionLimits limits) {
     if (!limits.admits(channel)) {
       channel.close();
       return;
     }
     port[0].connections.add(channel);
-    ConnectionDetection.begin(rules, undetected, channel);
+    ConnectionDetection.begin(rules, limits.undetectedFor(channel), channel);
   }
 
   /** Returns the bound address, with the actual port if 0 was requested. */
