@@ -30,7 +30,8 @@ import java.util.Optional;
  * @param shutdownTimeoutMillis how long a shutdown may take
  * @param requestTimeoutMillis timeout of writes and reads
  * @param loopThreads event loops, shared by connections and groups
- * @param applyThreads threads that apply committed entries
+ * @param applyThreads threads that apply committed entries; as many queries of a group run at a
+ *     time
  * @param snapshots when snapshots are taken, and how many are transferred at a time
  * @param limits limits of the port
  * @param localReadsOpen whether GET requests under {@code /v1} from this machine need no token
@@ -394,7 +395,7 @@ public record NodeConfig(
      *
      * @param loops event loops, shared by connections and groups; by default one less than the
      *     processors, from 1 to 8
-     * @param apply threads that apply committed entries
+     * @param apply threads that apply committed entries; as many queries of a group run at a time
      */
     public Builder threads(int loops, int apply) {
       loopThreads = loops;

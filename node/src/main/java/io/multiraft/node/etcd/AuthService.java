@@ -40,6 +40,7 @@ import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.Role;
 import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.kv.AuthChange;
 import io.multiraft.node.kv.AuthState;
@@ -148,18 +149,25 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   public void authenticate(
       AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
     GroupEndpoint group = CallContext.GROUP.get();
+    CompletableFuture<Void> gone = new CompletableFuture<>();
+    ((ServerCallStreamObserver<?>) observer).setOnCancelHandler(() -> gone.complete(null));
     // as in etcd, a burst of logins may take longer than other requests
     calls.answerWithoutTimeout(
         observer,
         calls
             .withTimeout(group.server().readBarrier())
-            .thenCompose(current -> logIn(group, request)),
+            .thenCompose(current -> logIn(group, request, gone)),
         token ->
             AuthenticateResponse.newBuilder().setHeader(header(group)).setToken(token).build());
   }
 
-  /** Returns a token. */
-  private CompletableFuture<String> logIn(GroupEndpoint group, AuthenticateRequest request) {
+  /**
+   * Returns a token.
+   *
+   * @param gone completes if the client cancels the call
+   */
+  private CompletableFuture<String> logIn(
+      GroupEndpoint group, AuthenticateRequest request, CompletableFuture<Void> gone) {
     AuthState auth = group.restoredStore().auth();
     if (!auth.isEnabled()) {
       return CompletableFuture.failedFuture(new KvException(KvError.AUTHENTICATION_DISABLED));
@@ -171,15 +179,16 @@ final class AuthService extends AuthGrpc.AuthImplBase {
     if (user.get().passwordHash().isEmpty()) {
       return CompletableFuture.failedFuture(NO_PASSWORD_USER.asRuntimeException());
     }
-    return passwords
-        .matches(group.server().groupId(), request.getPassword(), user.get().passwordHash())
-        .thenCompose(
-            matches ->
-                matches
-                    ? CompletableFuture.completedFuture(
-                        AuthTokens.issue(auth, user.get(), AuthTokens.nowSeconds()))
-                    : CompletableFuture.failedFuture(
-                        new KvException(KvError.AUTHENTICATION_FAILED)));
+    CompletableFuture<Boolean> check =
+        passwords.matches(
+            group.server().groupId(), request.getPassword(), user.get().passwordHash());
+    gone.thenRun(() -> check.cancel(false));
+    return check.thenCompose(
+        matches ->
+            matches
+                ? CompletableFuture.completedFuture(
+                    AuthTokens.issue(auth, user.get(), AuthTokens.nowSeconds()))
+                : CompletableFuture.failedFuture(new KvException(KvError.AUTHENTICATION_FAILED)));
   }
 
   @Override

@@ -96,7 +96,7 @@ public final class EtcdServer implements AutoCloseable {
   private final IncompleteMessages incompleteMessages;
   private final ExecutorService workers;
   private final ExecutorService readers;
-  private final Passwords passwords;
+  private final ExecutorService passwordThreads;
   private final int workerThreads;
   private final PeriodicChecks periodicTasks;
   private final Server server;
@@ -132,7 +132,11 @@ public final class EtcdServer implements AutoCloseable {
         Executors.newFixedThreadPool(workerThreads, new DefaultThreadFactory("etcd-worker", true));
     readers =
         Executors.newFixedThreadPool(workerThreads, new DefaultThreadFactory("etcd-reader", true));
-    passwords = new Passwords(Math.max(1, workerThreads / 2));
+    int passwordThreadCount = Math.max(1, workerThreads / 2);
+    passwordThreads =
+        Executors.newFixedThreadPool(
+            passwordThreadCount, new DefaultThreadFactory("etcd-passwords", true));
+    Passwords passwords = new Passwords(passwordThreads, passwordThreadCount);
     connectionRegistry =
         new ConnectionRegistry(readBudget, () -> new FairExecutor(readers, workerThreads));
     periodicTasks = new PeriodicChecks("etcd-timer", onFatal);
@@ -374,7 +378,7 @@ public final class EtcdServer implements AutoCloseable {
     server.shutdownNow();
     localChannel.shutdownNow();
     localServer.shutdownNow();
-    passwords.close();
+    passwordThreads.shutdownNow();
     stop(readers);
     stop(workers);
   }

@@ -5,22 +5,24 @@ import io.grpc.Status;
 import io.multiraft.node.etcd.transport.FairExecutor;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The passwords that wait to be checked or hashed. Logins take turns with new passwords, and those
- * of different groups with each other. Thread-safe.
+ * The passwords that wait to be checked or hashed. Logins take turns with new passwords, groups
+ * with each other, and so do the users of a group. Thread-safe.
  */
 final class PasswordQueue {
-  static final int MAX_LOGINS = 10_000;
-  static final int MAX_LOGINS_PER_GROUP = MAX_LOGINS / 2;
+  static final int MAX_CHECKS = 10_000;
+  static final int MAX_CHECKS_PER_GROUP = MAX_CHECKS / 2;
 
-  /** Different ones, so that guesses at one user delay the others only for a few seconds. */
-  static final int MAX_PASSWORDS_PER_USER = 50;
+  /** Also the guesses that can be compared with a waiting login at no cost, see {@link #check}. */
+  static final int MAX_CHECKS_PER_USER = 50;
 
-  /** Few enough that all are hashed before their requests time out. */
+  /** Without logins in between, all are hashed before their requests time out. */
   static final int MAX_NEW_PASSWORDS_PER_THREAD = 50;
 
   /**
@@ -31,22 +33,28 @@ final class PasswordQueue {
    */
   record Login(int groupId, ByteString hash, ByteString digest) {}
 
-  private static final class Check {
-    final CompletableFuture<Boolean> result = new CompletableFuture<>();
-    int logins;
-  }
-
   private final class Group {
     final Executor turns = new FairExecutor(loginTurns, threadCount);
-    final Map<ByteString, Map<Login, Check>> checksByHash = new HashMap<>();
-    int logins;
+    final Map<ByteString, User> usersByHash = new HashMap<>();
+    int checkCount;
+  }
+
+  private final class User {
+    final Executor turns;
+
+    /** The calls that wait for each check. Their connections limit their number. */
+    final Map<Login, Set<CompletableFuture<Boolean>>> checks = new HashMap<>();
+
+    User(Group group) {
+      turns = new FairExecutor(group.turns, threadCount);
+    }
   }
 
   private final int threadCount;
   private final Executor loginTurns;
   private final Executor newPasswordTurns;
   private final Map<Integer, Group> groups = new HashMap<>();
-  private int logins;
+  private int checkCount;
   private int newPasswords;
 
   PasswordQueue(Executor threads, int threadCount) {
@@ -71,54 +79,60 @@ final class PasswordQueue {
 
   /**
    * Checks a password in its turn, or fails with the status for the client. Equal logins share one
-   * check and its future, as when all replicas of a program start. Not at a limit: a refusal would
-   * then tell at no cost that a guess is wrong.
+   * check, as when all replicas of a program start. Not at a limit: a refusal would then tell at no
+   * cost that a guess is wrong. For the same reason a check counts until its turn, even if it is
+   * skipped because its futures were cancelled.
    */
   synchronized CompletableFuture<Boolean> check(Login login, Supplier<Boolean> work) {
     if (isFull(login)) {
       return refusal();
     }
     Group group = groups.computeIfAbsent(login.groupId(), id -> new Group());
-    Check check =
-        group
-            .checksByHash
-            .computeIfAbsent(login.hash(), hash -> new HashMap<>())
-            .computeIfAbsent(login, first -> new Check());
-    logins++;
-    group.logins++;
-    if (++check.logins == 1) {
-      check.result.completeAsync(() -> runCheck(login, work), group.turns);
+    User user = group.usersByHash.computeIfAbsent(login.hash(), hash -> new User(group));
+    boolean isNew = !user.checks.containsKey(login);
+    Set<CompletableFuture<Boolean>> calls =
+        user.checks.computeIfAbsent(login, first -> ConcurrentHashMap.newKeySet());
+    CompletableFuture<Boolean> call = new CompletableFuture<>();
+    calls.add(call);
+    call.whenComplete((matches, failure) -> calls.remove(call));
+    if (isNew) {
+      checkCount++;
+      group.checkCount++;
+      user.turns.execute(() -> runCheck(login, calls, work));
     }
-    return check.result;
+    return call;
   }
 
   private boolean isFull(Login login) {
     Group group = groups.get(login.groupId());
-    return logins == MAX_LOGINS
-        || (group != null
-            && (group.logins == MAX_LOGINS_PER_GROUP
-                || group.checksByHash.getOrDefault(login.hash(), Map.of()).size()
-                    == MAX_PASSWORDS_PER_USER));
+    User user = group == null ? null : group.usersByHash.get(login.hash());
+    return checkCount == MAX_CHECKS
+        || (group != null && group.checkCount == MAX_CHECKS_PER_GROUP)
+        || (user != null && user.checks.size() == MAX_CHECKS_PER_USER);
   }
 
-  private boolean runCheck(Login login, Supplier<Boolean> work) {
-    try {
-      return work.get();
-    } finally {
-      remove(login);
+  private void runCheck(
+      Login login, Set<CompletableFuture<Boolean>> calls, Supplier<Boolean> work) {
+    synchronized (this) {
+      if (calls.isEmpty()) {
+        remove(login);
+        return;
+      }
     }
+    CompletableFuture<Boolean> result = CompletableFuture.supplyAsync(work, Runnable::run);
+    remove(login); // no further call is added
+    calls.forEach(call -> call.completeAsync(result::join, Runnable::run));
   }
 
   private synchronized void remove(Login login) {
     Group group = groups.get(login.groupId());
-    Map<Login, Check> checks = group.checksByHash.get(login.hash());
-    int ended = checks.remove(login).logins;
-    logins -= ended;
-    group.logins -= ended;
-    if (checks.isEmpty()) {
-      group.checksByHash.remove(login.hash());
+    User user = group.usersByHash.get(login.hash());
+    user.checks.remove(login);
+    checkCount--;
+    if (user.checks.isEmpty()) {
+      group.usersByHash.remove(login.hash());
     }
-    if (group.logins == 0) {
+    if (--group.checkCount == 0) {
       groups.remove(login.groupId());
     }
   }

@@ -4,21 +4,18 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import at.favre.lib.crypto.bcrypt.IllegalBCryptFormatException;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.regex.Pattern;
 
 /**
  * Hashes passwords with bcrypt, which is slow on purpose. So it has threads of its own: many logins
  * must not hold up the requests of other groups.
  */
-final class Passwords implements AutoCloseable {
+final class Passwords {
   /** As etcd's default. */
   private static final int COST = 10;
 
@@ -34,22 +31,10 @@ final class Passwords implements AutoCloseable {
    */
   private static final int MAX_CHECKED_COST = 16;
 
-  private static final int IDLE_SECONDS = 10;
-
-  private final ThreadPoolExecutor threads;
   private final PasswordQueue queue;
 
-  Passwords(int maxThreads) {
-    threads =
-        new ThreadPoolExecutor(
-            maxThreads,
-            maxThreads,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(), // gets a few tasks of the queue at a time
-            new DefaultThreadFactory("etcd-passwords", true));
-    threads.allowCoreThreadTimeOut(true);
-    queue = new PasswordQueue(threads, maxThreads);
+  Passwords(Executor threads, int threadCount) {
+    queue = new PasswordQueue(threads, threadCount);
   }
 
   /** Returns the hash of a new password; fails with the status for the client. */
@@ -99,8 +84,8 @@ final class Passwords implements AutoCloseable {
   }
 
   /**
-   * Returns whether this is the password with the hash; fails with the status for the client. Other
-   * callers may get the same future, so it must not be cancelled.
+   * Returns whether this is the password with the hash; fails with the status for the client.
+   * Cancelling the future saves the check.
    */
   CompletableFuture<Boolean> matches(int groupId, String password, ByteString hash) {
     int cost = cost(hash);
@@ -128,11 +113,5 @@ final class Passwords implements AutoCloseable {
     } catch (IllegalBCryptFormatException | IllegalArgumentException e) {
       return 0;
     }
-  }
-
-  /** Drops the passwords that wait; their futures never complete. */
-  @Override
-  public void close() {
-    threads.shutdownNow();
   }
 }

@@ -2,13 +2,15 @@ package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AuthenticateRequest;
 import io.etcd.jetcd.api.AuthenticateResponse;
 import io.grpc.Context;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AuthServiceTest {
@@ -16,51 +18,76 @@ class AuthServiceTest {
 
   private final InMemoryGroup group = new InMemoryGroup(7, "team-a");
   private final UnaryCalls calls = new UnaryCalls(TIMEOUT_MILLIS, fatal -> {});
-  private final Passwords passwords = new Passwords(1);
+  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final Queue<Runnable> answers = new ArrayDeque<>();
+  private final Passwords passwords = new Passwords(tasks::add, 1);
   private final AuthService service = new AuthService(calls, null, passwords);
 
-  @AfterEach
-  void close() {
-    passwords.close();
-  }
+  private final CompletableFuture<String> token = new CompletableFuture<>();
+  private final TestObserver<AuthenticateResponse> client =
+      new TestObserver<>(response -> token.complete(response.getToken())) {
+        @Override
+        public void onError(Throwable failure) {
+          token.completeExceptionally(failure);
+        }
+      };
 
-  /** Lets the request timeout pass at once, long before a password is checked. */
-  private CompletableFuture<String> logInAndTimeOut(boolean hasNoLeader) {
+  @BeforeEach
+  void addUser() {
+    CompletableFuture<ByteString> hash = passwords.hash("secret");
+    runTasks();
     GroupUsers users = new GroupUsers(group);
     users.enable();
-    users.add("ann", passwords.hash("secret").join());
+    users.add("ann", hash.join());
+  }
+
+  private void runTasks() {
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
+    }
+  }
+
+  private void logIn() {
     AuthenticateRequest request =
         AuthenticateRequest.newBuilder().setName("ann").setPassword("secret").build();
-    CompletableFuture<String> token = new CompletableFuture<>();
-    TestObserver<AuthenticateResponse> client =
-        new TestObserver<>(response -> token.complete(response.getToken())) {
-          @Override
-          public void onError(Throwable failure) {
-            token.completeExceptionally(failure);
-          }
-        };
-    group.silent = hasNoLeader;
     Context.current()
-        .withValues(CallContext.GROUP, group.endpoint(), CallContext.EXECUTOR, Runnable::run)
+        .withValues(CallContext.GROUP, group.endpoint(), CallContext.EXECUTOR, answers::add)
         .run(() -> service.authenticate(request, client));
+  }
+
+  private void passRequestTimeout() {
     for (long millis = 0; millis <= TIMEOUT_MILLIS; millis += calls.timeoutCheckMillis()) {
       calls.expireCalls();
     }
-    return token;
   }
 
   @Test
-  void loginWaitsForItsCheckBeyondRequestTimeout() throws Exception {
-    String token = logInAndTimeOut(false).get(60, TimeUnit.SECONDS);
-    assertThat(AuthTokens.verify(group.store.auth(), token, AuthTokens.nowSeconds()))
+  void loginWaitsForItsCheckBeyondRequestTimeout() {
+    logIn();
+    passRequestTimeout();
+    runTasks();
+    answers.forEach(Runnable::run);
+    assertThat(AuthTokens.verify(group.store.auth(), token.getNow(""), AuthTokens.nowSeconds()))
         .hasValue("ann");
   }
 
   @Test
   void loginTimesOutWithoutLeader() {
-    assertThat(logInAndTimeOut(true))
+    group.silent = true;
+    logIn();
+    passRequestTimeout();
+    answers.forEach(Runnable::run);
+    assertThat(token)
         .failsWithin(Duration.ZERO)
         .withThrowableThat()
         .withMessageContaining("etcdserver: request timed out");
+  }
+
+  @Test
+  void cancelledLoginEndsWithoutItsCheck() {
+    logIn();
+    assertThat(answers).isEmpty();
+    client.cancel();
+    assertThat(answers).hasSize(1);
   }
 }

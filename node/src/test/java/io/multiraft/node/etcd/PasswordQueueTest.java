@@ -68,29 +68,52 @@ class PasswordQueueTest {
 
     assertThat(logins).allMatch(login -> login.getNow(false));
     assertThat(wrong).isCompletedWithValue(false);
-    assertThat(worked).containsExactly("ann", "ann", "bob");
+    assertThat(worked).containsExactlyInAnyOrder("ann", "ann", "bob");
     assertThat(logIn(1, "ann", "secret")).as("nothing is kept").isNotDone();
   }
 
   @Test
   void guessesLockOutOnlyTheirUser() {
     logIn(1, "ann", "secret");
-    accepted(PasswordQueue.MAX_PASSWORDS_PER_USER - 1, i -> logIn(1, "ann", "guess-" + i));
+    accepted(PasswordQueue.MAX_CHECKS, i -> logIn(1, "ann", "repeated"));
+    accepted(PasswordQueue.MAX_CHECKS_PER_USER - 2, i -> logIn(1, "ann", "guess-" + i));
 
     assertRefused(logIn(1, "ann", "other"));
     assertRefused(logIn(1, "ann", "secret"));
-    assertThat(logIn(1, "bob", "secret")).isNotDone();
+    logIn(1, "bob", "secret");
+    runAll();
+    assertThat(worked).startsWith("ann", "bob");
   }
 
   @Test
-  void limitsLoginsOfGroupAndNodeUntilTheyAreChecked() {
+  void skipsCheckOnceAllItsCallsAreCancelled() {
+    logIn(1, "ann", "secret").cancel(false);
+    logIn(1, "bob", "secret").cancel(false);
+    CompletableFuture<Boolean> retry = logIn(1, "bob", "secret");
+    runAll();
+
+    assertThat(worked).containsExactly("bob");
+    assertThat(retry).isCompletedWithValue(true);
+  }
+
+  @Test
+  void cancelledGuessesCountUntilTheirTurn() {
+    accepted(PasswordQueue.MAX_CHECKS_PER_USER, i -> logIn(1, "ann", "guess-" + i))
+        .forEach(guess -> guess.cancel(false));
+    assertRefused(logIn(1, "ann", "secret"));
+    runAll();
+    assertThat(logIn(1, "ann", "secret")).isNotDone();
+  }
+
+  @Test
+  void limitsChecksOfGroupAndNodeUntilTheyAreDone() {
     for (int round = 0; round < 2; round++) {
-      accepted(PasswordQueue.MAX_LOGINS_PER_GROUP, i -> logIn(1, "user-" + i, "secret"));
+      accepted(PasswordQueue.MAX_CHECKS_PER_GROUP, i -> logIn(1, "user-" + i, "secret"));
       assertRefused(logIn(1, "ann", "secret"));
       accepted(
-          PasswordQueue.MAX_LOGINS - PasswordQueue.MAX_LOGINS_PER_GROUP,
-          i -> logIn(2, "bob", "secret"));
-      assertRefused(logIn(3, "ann", "secret"));
+          PasswordQueue.MAX_CHECKS - PasswordQueue.MAX_CHECKS_PER_GROUP,
+          i -> logIn(2 + i, "bob", "secret"));
+      assertRefused(logIn(2, "ann", "secret"));
       runAll();
     }
   }

@@ -10,7 +10,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,12 +18,7 @@ class PasswordsTest {
   private static final String SALT_AND_DIGEST =
       "YfD2GaFxaZfyfQ99tr4hf.8U9HjHqRizvSGvU2TBI8vb/2R9seQNi";
 
-  private final Passwords passwords = new Passwords(1);
-
-  @AfterEach
-  void close() {
-    passwords.close();
-  }
+  private final Passwords passwords = new Passwords(Runnable::run, 1);
 
   @Test
   void acceptsUpTo72Bytes() {
@@ -117,11 +111,14 @@ class PasswordsTest {
   void concurrentLoginsGetTheirOwnResults() {
     ByteString secret = passwords.hash("secret").join();
     ByteString other = passwords.hash("other").join();
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    Passwords held = new Passwords(released::thenRun, 1);
     List<CompletableFuture<Boolean>> logins =
         List.of(
-            passwords.matches(1, "secret", secret),
-            passwords.matches(1, "other", secret),
-            passwords.matches(1, "secret", other));
+            held.matches(1, "secret", secret),
+            held.matches(1, "other", secret),
+            held.matches(1, "secret", other));
+    released.complete(null);
     assertThat(logins).extracting(CompletableFuture::join).containsExactly(true, false, false);
   }
 }

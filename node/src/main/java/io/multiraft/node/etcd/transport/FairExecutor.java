@@ -7,8 +7,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs the tasks of one connection on the shared workers, in order. Only a few of them are in the
- * workers' queue at a time, so a busy connection cannot starve others. Thread-safe.
+ * Runs the tasks of one source, such as a connection, on the shared workers, in order. Only a few
+ * of them are in the workers' queue at a time, so a busy source cannot starve others. Thread-safe.
  */
 public final class FairExecutor implements Executor {
   private final Executor workers;

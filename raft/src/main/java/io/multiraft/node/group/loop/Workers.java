@@ -17,8 +17,8 @@ public interface Workers extends AutoCloseable {
   Executor reserve();
 
   /**
-   * Runs queries, which may take long and must not delay writes. Throws {@link
-   * io.multiraft.node.RaftException} instead of dropping a task after {@link #close}.
+   * Runs queries, which may take long. Throws {@link io.multiraft.node.RaftException} instead of
+   * dropping a task after {@link #close}.
    */
   Executor queries();
 
