@@ -28,7 +28,7 @@ final class LeaseExpirer {
   /** Exceeded only by the keys of the last lease. */
   static final int MAX_KEYS_PER_COMMAND = 2_000;
 
-  /** A search looks at all leases, so it is not repeated for each command. */
+  /** A search may look at all leases, so it is not repeated for each command. */
   private static final int MAX_BACKLOG = 100 * MAX_LEASES_PER_COMMAND;
 
   private static final class Term {

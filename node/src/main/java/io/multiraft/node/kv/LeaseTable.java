@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +31,20 @@ final class LeaseTable {
   /** Approximate size of a lease without its keys. */
   static final int LEASE_BYTES = 256;
 
+  /** A search of all leases keeps those that expire within this time. */
+  static final long LOOK_AHEAD_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private record Due(Lease lease, long nanos) {}
+
   private final ConcurrentNavigableMap<Long, Lease> leases = new ConcurrentSkipListMap<>();
   private volatile long bytes;
 
-  /** No lease expires before this time, so that most checks need not look at any. */
+  /** Only the {@link #due} leases can expire before this time, so most checks look at no others. */
   private final AtomicLong nextCheckNanos = new AtomicLong();
+
+  /** As the last search found them; since then they may have been renewed or removed. */
+  private final Queue<Due> due =
+      new PriorityQueue<>(1, (one, other) -> Long.signum(one.nanos() - other.nanos()));
 
   /** The size of the leases, as it counts against the quota. */
   long bytes() {
@@ -72,21 +83,41 @@ final class LeaseTable {
         .toList();
   }
 
-  /** Up to {@code max} leases that have expired by the local clock. */
-  List<KvCommand.ExpiredLease> expired(long nowNanos, int max) {
-    if (nowNanos - nextCheckNanos.get() < 0) {
-      return List.of();
+  /**
+   * Up to {@code max} leases that have expired by the local clock, the earliest first. The writer
+   * does not wait for this.
+   */
+  synchronized List<KvCommand.ExpiredLease> expired(long nowNanos, int max) {
+    if (nowNanos - nextCheckNanos.get() >= 0) {
+      searchAll(nowNanos);
     }
-    nextCheckNanos.set(nowNanos + Lease.HORIZON_NANOS); // first: leases change during the search
     List<KvCommand.ExpiredLease> expired = new ArrayList<>();
-    for (Lease lease : leases.values()) {
-      checkBy(lease.checkNanos());
-      lease.expired(nowNanos).ifPresent(expired::add);
-      if (expired.size() == max) {
-        break; // these have made the next check due
+    List<Due> untilRemoved = new ArrayList<>();
+    while (expired.size() < max && !due.isEmpty() && nowNanos - due.peek().nanos() >= 0) {
+      Due next = due.remove();
+      Optional<KvCommand.ExpiredLease> found = next.lease().expired(nowNanos);
+      if (found.isEmpty()) {
+        checkBy(next.lease().checkNanos());
+      } else if (leases.get(next.lease().id()) == next.lease()) {
+        expired.add(found.get());
+        untilRemoved.add(next);
       }
     }
+    due.addAll(untilRemoved);
     return expired;
+  }
+
+  private void searchAll(long nowNanos) {
+    nextCheckNanos.set(nowNanos + Lease.HORIZON_NANOS); // first: leases change during the search
+    due.clear();
+    for (Lease lease : leases.values()) {
+      long nanos = lease.checkNanos();
+      if (nanos - nowNanos < LOOK_AHEAD_NANOS) {
+        due.add(new Due(lease, nanos));
+      } else {
+        checkBy(nanos);
+      }
+    }
   }
 
   private void checkBy(long nanos) {

@@ -27,7 +27,12 @@ class LeaseTableTest {
         int max = 1 + random.nextInt(3);
         List<KvCommand.ExpiredLease> expired = table.expired(now, max);
 
-        assertThat(expired).as("step %d", index).isEqualTo(searchAll(now, max));
+        List<KvCommand.ExpiredLease> all = searchAll(now);
+        assertThat(expired)
+            .as("step %d", index)
+            .hasSize(Math.min(max, all.size()))
+            .doesNotHaveDuplicates()
+            .isSubsetOf(all);
         found += expired.size();
         if (random.nextBoolean()) { // else the command that revokes them was lost
           expired.forEach(lease -> table.remove(lease.leaseId()));
@@ -45,14 +50,15 @@ class LeaseTableTest {
     } else if (choice < 3) {
       table.remove(id);
     } else if (!table.contains(id)) {
-      table.grant(id, choice == 3 ? LeaseTable.MAX_TTL_SECONDS : random.nextInt(10), index, now);
+      long ttlSeconds = random.nextInt(choice < 10 ? 60 : 10);
+      table.grant(id, choice == 3 ? LeaseTable.MAX_TTL_SECONDS : ttlSeconds, index, now);
     } else if (choice < 20) {
       LeaseCommands.renew(table, id, index, now);
     }
   }
 
-  private List<KvCommand.ExpiredLease> searchAll(long now, int max) {
-    return table.all().stream().flatMap(lease -> lease.expired(now).stream()).limit(max).toList();
+  private List<KvCommand.ExpiredLease> searchAll(long now) {
+    return table.all().stream().flatMap(lease -> lease.expired(now).stream()).toList();
   }
 
   @Test
@@ -63,5 +69,18 @@ class LeaseTableTest {
 
     assertThat(table.expired(10 * SECOND - 1, 1)).isEmpty();
     assertThat(table.expired(10 * SECOND, 1)).containsExactly(new KvCommand.ExpiredLease(1, 2));
+  }
+
+  @Test
+  void oneSearchServesTheLeasesThatExpireSoon() throws KvException {
+    table.grant(1, 20, 1, 0);
+    table.grant(2, 10, 2, 0);
+    Lease late = table.grant(3, 3_600, 3, 0);
+    assertThat(table.expired(0, 5)).isEmpty();
+    late.renew(4, -3_600 * SECOND); // expired, without the table's knowledge
+
+    assertThat(table.expired(10 * SECOND, 5)).containsExactly(new KvCommand.ExpiredLease(2, 2));
+    assertThat(table.expired(20 * SECOND, 5))
+        .containsExactly(new KvCommand.ExpiredLease(2, 2), new KvCommand.ExpiredLease(1, 1));
   }
 }
