@@ -1,11 +1,13 @@
 package io.multiraft.node.etcd;
 
+import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaderResponse;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.kv.Changes;
+import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KvError;
 import io.multiraft.node.kv.KvException;
 import java.util.Optional;
@@ -80,8 +82,10 @@ final class ObserveStream {
 
   /** Sends the current owner unless the client has it; returns the next revision. */
   private long lookUpOwner() throws KvException {
+    condition.listenTo(queue.keys());
     RangeResponse read = queue.readOldest();
     Optional<KeyValue> current = read.getKvsList().stream().findFirst();
+    current.ifPresent(this::ignoreOtherCandidates);
     if (!current.equals(owner)) {
       owner = current;
       current.ifPresent(this::send);
@@ -110,10 +114,17 @@ final class ObserveStream {
       if (!client.isReady()) {
         return change.getModRevision();
       }
+      if (owner.isEmpty()) {
+        ignoreOtherCandidates(change);
+      }
       owner = Optional.of(change);
       send(change);
     }
     return read.upToRevision() + 1;
+  }
+
+  private void ignoreOtherCandidates(KeyValue ownerKey) {
+    condition.listenTo(KeyRange.of(ownerKey.getKey(), ByteString.EMPTY));
   }
 
   private synchronized void send(KeyValue value) {

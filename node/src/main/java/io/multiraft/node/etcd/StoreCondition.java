@@ -61,10 +61,11 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
    * the check itself may call this.
    */
   void listenTo(KeyRange keys) {
-    if (subscribed != null) {
-      subscription.remove(subscribed);
+    RangeIndex.Entry<StoreListeners.Subscription> before = subscribed;
+    subscribed = subscription.add(keys); // first, or it would skip changes of keys that are in both
+    if (before != null) {
+      subscription.remove(before);
     }
-    subscribed = subscription.add(keys);
     if (done) {
       subscription.close();
     }
