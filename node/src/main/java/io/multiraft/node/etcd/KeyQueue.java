@@ -160,6 +160,11 @@ final class KeyQueue {
     return readOldest().getKvsList().stream().findFirst();
   }
 
+  /** Whether an event loop has the time to find the {@link #oldest} key. */
+  boolean isShort() {
+    return group.store().isQuickRead(all().build());
+  }
+
   /** Like {@link #oldest}, with the revision of the read in the header. */
   RangeResponse readOldest() throws KvException {
     RangeRequest oldest =

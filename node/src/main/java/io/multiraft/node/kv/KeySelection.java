@@ -14,8 +14,17 @@ final class KeySelection {
   private final boolean descending;
   private final List<KeyValue> first = new ArrayList<>();
   private long count;
+  private long stepsLeft;
 
   KeySelection(long revision, long limit, boolean descending) {
+    this(revision, limit, descending, Long.MAX_VALUE);
+  }
+
+  /**
+   * @param maxSteps it gives up after visiting so many nodes and keys of ranges
+   */
+  KeySelection(long revision, long limit, boolean descending, long maxSteps) {
+    this.stepsLeft = maxSteps;
     this.revision = revision;
     this.limit = limit;
     this.descending = descending;
@@ -24,6 +33,11 @@ final class KeySelection {
   /** The versions of the keys up to the limit. The caller may change the list. */
   List<KeyValue> first() {
     return first;
+  }
+
+  /** Negative if it has given up. */
+  long stepsLeft() {
+    return stepsLeft;
   }
 
   /** Of all keys. */
@@ -47,7 +61,7 @@ final class KeySelection {
     }
     int low = from == null ? 0 : node.firstIndex(from);
     int high = (to == null ? node.size() : node.countBefore(to)) - 1;
-    for (int step = 0; step <= high - low; step++) {
+    for (int step = 0; step <= high - low && --stepsLeft >= 0; step++) {
       int index = descending ? high - step : low + step;
       if (node.height() == 0) {
         add(node.history(index));

@@ -29,9 +29,13 @@ final class QuickWork {
 
   private static final int MAX_KEYS_AND_LEASES = 32;
 
+  /** In the tree of keys, for reads: enough to count a million keys, or to pass deleted ones. */
+  private static final int MAX_STEPS = 256;
+
   private final RevisionStore store;
   private long bytesLeft;
   private int keysAndLeases;
+  private long stepsLeft = MAX_STEPS;
 
   private QuickWork(RevisionStore store, int maxBytes) {
     this.store = store;
@@ -101,8 +105,22 @@ final class QuickWork {
   }
 
   private boolean fits(RangeRequest read) {
-    return read.getRevision() == 0 // an older value may be larger
-        && fits(read.getKey(), read.getRangeEnd());
+    if (read.getRevision() != 0) {
+      return false; // an older value may be larger
+    }
+    if (read.getRangeEnd().isEmpty()) {
+      return fits(read.getKey(), ByteString.EMPTY);
+    }
+    if (!count(1) || !countBytes((long) read.getKey().size() + read.getRangeEnd().size())) {
+      return false;
+    }
+    KeySelection found = new RangeReader(store).select(read, store.revision(), stepsLeft);
+    stepsLeft = found.stepsLeft();
+    if (stepsLeft < 0 || !count(found.first().size())) {
+      return false;
+    }
+    found.first().forEach(version -> countBytes(KeyHistory.bytes(version)));
+    return bytesLeft >= 0;
   }
 
   private boolean fits(TxnRequest txn) {

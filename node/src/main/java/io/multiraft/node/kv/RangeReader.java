@@ -31,10 +31,7 @@ final class RangeReader {
     }
     long readRevision = request.getRevision() <= 0 ? currentRevision : request.getRevision();
     store.checkReadable(readRevision);
-    boolean descending =
-        request.getSortTarget() == SortTarget.KEY && request.getSortOrder() == SortOrder.DESCEND;
-    KeySelection found = new KeySelection(readRevision, neededKeys(request), descending);
-    store.select(request.getKey(), request.getRangeEnd(), found);
+    KeySelection found = select(request, readRevision, Long.MAX_VALUE);
     store.checkReadable(readRevision);
     RangeResponse.Builder response =
         RangeResponse.newBuilder()
@@ -49,6 +46,15 @@ final class RangeReader {
       response.addKvs(request.getKeysOnly() ? kv.toBuilder().clearValue().build() : kv);
     }
     return response.build();
+  }
+
+  /** Finds the keys that decide the response. */
+  KeySelection select(RangeRequest request, long revision, long maxSteps) {
+    boolean descending =
+        request.getSortTarget() == SortTarget.KEY && request.getSortOrder() == SortOrder.DESCEND;
+    KeySelection found = new KeySelection(revision, neededKeys(request), descending, maxSteps);
+    store.select(request.getKey(), request.getRangeEnd(), found);
+    return found;
   }
 
   /**

@@ -368,11 +368,28 @@ class KeyValueStateMachineTest {
     putKeys(31);
     assertQuickRead(all(), true);
     putKeys(32);
-    assertQuickRead(all().setLimit(1), false); // all may have to be counted
-    delete("k", "l");
     assertQuickRead(all(), false);
-    compact(machine.revision());
-    assertQuickRead(all(), true);
+    putKeys(10_000);
+    assertQuickRead(all().setLimit(10), true);
+    assertQuickRead(all().setCountOnly(true), true);
+    RangeRequest.Builder oldest =
+        all().setLimit(1).setSortTarget(SortTarget.CREATE).setSortOrder(SortOrder.ASCEND);
+    assertQuickRead(oldest, false);
+    delete("k", "l");
+    put("k5", "holds the lock");
+    put("k7", "waits");
+    assertQuickRead(oldest, true);
+  }
+
+  @Test
+  void readOfFewKeysAmongManyDeletedOnesIsNotQuick() {
+    putKeys(10_000);
+    delete("k", "l");
+    for (int key = 1_000; key < 10_000; key += 300) {
+      put("k" + key, "in a leaf of its own");
+    }
+    assertThat(range(all()).getCount()).isEqualTo(30);
+    assertQuickRead(all(), false);
   }
 
   @Test
