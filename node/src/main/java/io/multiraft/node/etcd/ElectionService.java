@@ -19,7 +19,6 @@ import io.grpc.stub.StreamObserver;
 import io.multiraft.node.etcd.KeyQueue.Place;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /**
  * etcd's Election service: the owner of the oldest key with the election's name as prefix is the
@@ -27,17 +26,18 @@ import java.util.concurrent.Executor;
  */
 final class ElectionService extends ElectionGrpc.ElectionImplBase {
   private final UnaryCalls calls;
-  private final Executor workers;
+  private final GroupExecutors workers;
   private final LeaderWatchdog leaders;
 
-  ElectionService(UnaryCalls calls, Executor workers, LeaderWatchdog leaders) {
+  ElectionService(UnaryCalls calls, GroupExecutors workers, LeaderWatchdog leaders) {
     this.calls = calls;
     this.workers = workers;
     this.leaders = leaders;
   }
 
   private KeyQueue queue(ByteString name) {
-    return new KeyQueue(CallContext.GROUP.get(), name, workers);
+    GroupEndpoint group = CallContext.GROUP.get();
+    return new KeyQueue(group, name, workers.of(group));
   }
 
   /** etcd uses code UNKNOWN for these errors. */
@@ -121,9 +121,10 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   @Override
   public void leader(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     KeyQueue queue = queue(request.getName());
-    calls.answerRead(
+    calls.answerReadBySize(
         observer,
         queue.group().server().readBarrier(),
+        queue::isShort,
         () -> response(queue, queue.oldest().orElseThrow(() -> refusal("election: no leader"))));
   }
 
@@ -138,6 +139,7 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   public void observe(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     ServerCallStreamObserver<LeaderResponse> client =
         (ServerCallStreamObserver<LeaderResponse>) observer;
-    new ObserveStream(queue(request.getName()), client, workers, leaders).open();
+    KeyQueue queue = queue(request.getName());
+    new ObserveStream(queue, client, workers.of(queue.group()), leaders).open();
   }
 }

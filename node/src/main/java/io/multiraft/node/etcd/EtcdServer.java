@@ -142,7 +142,8 @@ public final class EtcdServer implements AutoCloseable {
     periodicTasks = new PeriodicChecks("etcd-timer", onFatal);
     UnaryCalls calls = new UnaryCalls(config.timeouts().requestMillis(), onFatal);
     LeaderWatchdog leaders = new LeaderWatchdog();
-    WatchService watches = new WatchService(workers, leaders, watchBudget);
+    GroupExecutors groupWorkers = new GroupExecutors(workers, workerThreads);
+    WatchService watches = new WatchService(groupWorkers, leaders, watchBudget);
     LeaseService leases = new LeaseService(calls, leaders);
     KvService kv = new KvService(calls);
     EtcdServices services =
@@ -153,9 +154,9 @@ public final class EtcdServer implements AutoCloseable {
                 new MaintenanceService(calls),
                 watches,
                 leases,
-                new LockService(calls, workers),
+                new LockService(calls, groupWorkers),
                 new AuthService(calls, releases, passwords),
-                new ElectionService(calls, workers, leaders),
+                new ElectionService(calls, groupWorkers, leaders),
                 health.service(),
                 ProtoReflectionServiceV1.newInstance()),
             new ExtraMethods(calls),

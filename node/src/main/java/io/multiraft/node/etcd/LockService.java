@@ -12,23 +12,23 @@ import io.grpc.stub.StreamObserver;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvResult;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 
 /**
  * etcd's Lock service: the owner of the oldest key with the lock's name as prefix holds the lock.
  */
 final class LockService extends LockGrpc.LockImplBase {
   private final UnaryCalls calls;
-  private final Executor workers;
+  private final GroupExecutors workers;
 
-  LockService(UnaryCalls calls, Executor workers) {
+  LockService(UnaryCalls calls, GroupExecutors workers) {
     this.calls = calls;
     this.workers = workers;
   }
 
   @Override
   public void lock(LockRequest request, StreamObserver<LockResponse> observer) {
-    KeyQueue queue = new KeyQueue(CallContext.GROUP.get(), request.getName(), workers);
+    GroupEndpoint group = CallContext.GROUP.get();
+    KeyQueue queue = new KeyQueue(group, request.getName(), workers.of(group));
     calls.answerWithoutTimeout(
         observer,
         queue.awaitTurn(observer, queue.enter(request.getLease(), Optional.empty())),

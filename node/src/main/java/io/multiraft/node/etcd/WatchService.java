@@ -10,17 +10,16 @@ import io.multiraft.node.etcd.transport.RequestMemoryLimit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 
 /** etcd's Watch service. Each member serves watches from its own state. */
 final class WatchService extends WatchGrpc.WatchImplBase {
-  private final Executor workers;
+  private final GroupExecutors workers;
 
   private final LeaderWatchdog leaders;
   private final ReadBudget budget;
   private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
 
-  WatchService(Executor workers, LeaderWatchdog leaders, ReadBudget budget) {
+  WatchService(GroupExecutors workers, LeaderWatchdog leaders, ReadBudget budget) {
     this.workers = workers;
     this.leaders = leaders;
     this.budget = budget;
@@ -34,7 +33,7 @@ final class WatchService extends WatchGrpc.WatchImplBase {
         new WatchStream(
             group,
             (ServerCallStreamObserver<WatchResponse>) observer,
-            workers,
+            workers.of(group),
             RequestMemoryLimit.CURRENT.get(),
             budget,
             () -> remove(opened[0]));

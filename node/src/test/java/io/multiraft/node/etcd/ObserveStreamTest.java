@@ -33,7 +33,10 @@ class ObserveStreamTest {
 
   private void observe() {
     ElectionService service =
-        new ElectionService(new UnaryCalls(10_000, fatal -> {}), tasks::add, new LeaderWatchdog());
+        new ElectionService(
+            new UnaryCalls(10_000, fatal -> {}),
+            new GroupExecutors(tasks::add, 1),
+            new LeaderWatchdog());
     LeaderRequest request = LeaderRequest.newBuilder().setName(bytes("throne")).build();
     Context.current()
         .withValue(CallContext.GROUP, group.endpoint())
@@ -136,6 +139,40 @@ class ObserveStreamTest {
     put("throne/1", "c");
     runWorkers();
     assertThat(seen).containsExactly("a", "a2", "b", "c");
+  }
+
+  @Test
+  void sleepsThroughOtherCandidatesOfEachOwner() {
+    observe();
+    put("throne/1", "first");
+    runWorkers();
+    put("throne/2", "second");
+    assertThat(tasks).isEmpty();
+
+    delete("throne/1");
+    runWorkers();
+    put("throne/3", "waiting");
+    delete("throne/3");
+    assertThat(tasks).isEmpty();
+
+    delete("throne/2");
+    runWorkers();
+    put("throne/4", "after a pause");
+    runWorkers();
+    assertThat(seen).containsExactly("first", "second", "after a pause");
+  }
+
+  @Test
+  void followsOwnerThatArrivedBeforeLookUp() {
+    put("throne/1", "a");
+    observe();
+    delete("throne/1");
+    put("throne/2", "b");
+    put("throne/2", "c");
+    runWorkers();
+    put("throne/2", "d");
+    runWorkers();
+    assertThat(seen).containsExactly("a", "c", "d");
   }
 
   private void compact() {
