@@ -50,7 +50,9 @@ public final class KvService extends KVGrpc.KVImplBase {
       return;
     }
     Caller caller = Caller.current();
-    CompletableFuture<Void> barrier = barrier(group, caller, request.getSerializable());
+    CompletableFuture<Void> barrier =
+        barrier(
+            group, caller, request.getSerializable() && isApplied(group, request.getRevision()));
     Callable<RangeResponse> read = () -> read(group, caller, request);
     if (request.getRangeEnd().isEmpty()) {
       calls.answerShortRead(observer, barrier, read);
@@ -66,6 +68,14 @@ public final class KvService extends KVGrpc.KVImplBase {
 
   private static boolean hasFewOps(List<RequestOp> branch) {
     return branch.size() <= FEW_OPS && branch.stream().noneMatch(RequestOp::hasRequestTxn);
+  }
+
+  /**
+   * The client may know the revision from another member, as in each transaction of etcd's STM. A
+   * follower can learn of a commit as late as with the next heartbeat.
+   */
+  private static boolean isApplied(GroupEndpoint group, long revision) {
+    return revision <= group.store().revision();
   }
 
   /**
@@ -137,7 +147,11 @@ public final class KvService extends KVGrpc.KVImplBase {
     Caller caller = Caller.current();
     calls.answerReadBySize(
         observer,
-        barrier(group, caller, KvRequests.isSerializable(request)),
+        barrier(
+            group,
+            caller,
+            KvRequests.isSerializable(request)
+                && isApplied(group, KvRequests.newestRevision(request))),
         () -> group.store().isQuickRead(request),
         () -> read(group, caller, request));
   }

@@ -87,6 +87,24 @@ public final class KvRequests {
                     : op.hasRequestTxn() && isSerializable(op.getRequestTxn()));
   }
 
+  /** The newest revision at which a transaction may read; 0 if it names none. */
+  public static long newestRevision(TxnRequest request) {
+    return Math.max(
+        newestRevision(request.getSuccessList()), newestRevision(request.getFailureList()));
+  }
+
+  private static long newestRevision(List<RequestOp> ops) {
+    long newest = 0;
+    for (RequestOp op : ops) {
+      long revision =
+          op.hasRequestTxn()
+              ? newestRevision(op.getRequestTxn())
+              : op.getRequestRange().getRevision();
+      newest = Math.max(newest, revision);
+    }
+    return newest;
+  }
+
   private static void check(TxnRequest request, int maxOps) throws KvException {
     int largest =
         Math.max(

@@ -86,10 +86,32 @@ class ReadYourWritesTest {
         .isEqualTo(own);
   }
 
+  private long putAtOtherMember() {
+    group.append(new KvCommand.Put(PutRequest.newBuilder().setKey(KEY).build()).encode()).join();
+    return group.store.revision();
+  }
+
+  /** As etcd's STM does with several endpoints. */
+  @Test
+  void serializableReadWaitsForRevisionOfOtherMember() {
+    RangeRequest.Builder read = RangeRequest.newBuilder().setKey(KEY).setSerializable(true);
+    read.setRevision(putAtOtherMember());
+    assertThat(kv.range(read.build()).getKvs(0).getModRevision()).isEqualTo(read.getRevision());
+
+    read.setRevision(putAtOtherMember());
+    TxnRequest txn =
+        TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestRange(read)).build();
+    assertThat(kv.txn(txn).getResponses(0).getResponseRange().getKvs(0).getModRevision())
+        .isEqualTo(read.getRevision());
+
+    group.silent = true;
+    assertThat(kv.txn(txn).getResponsesCount()).as("it has the revision now").isOne();
+  }
+
   /** Serializable reads must work without a quorum. */
   @Test
   void serializableReadDoesNotWaitForOtherWrites() {
-    group.append(new KvCommand.Put(PutRequest.newBuilder().setKey(KEY).build()).encode()).join();
+    putAtOtherMember();
     group.silent = true;
     RangeRequest stale = RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build();
     assertThat(kv.range(stale).getKvs(0).getValue().toStringUtf8()).isEqualTo("old");
