@@ -33,23 +33,25 @@ final class QuickWork {
   private static final int MAX_STEPS = 256;
 
   private final RevisionStore store;
+  private final boolean writes;
   private long bytesLeft;
   private int keysAndLeases;
   private long stepsLeft = MAX_STEPS;
 
-  private QuickWork(RevisionStore store, int maxBytes) {
+  private QuickWork(RevisionStore store, boolean writes) {
     this.store = store;
-    this.bytesLeft = maxBytes;
+    this.writes = writes;
+    this.bytesLeft = writes ? MAX_BATCH_BYTES : MAX_READ_BYTES;
   }
 
   /** Any thread. */
   static boolean isQuickRead(RevisionStore store, RangeRequest read) {
-    return new QuickWork(store, MAX_READ_BYTES).fits(read);
+    return new QuickWork(store, false).fits(read);
   }
 
   /** Any thread. */
   static boolean isQuickRead(RevisionStore store, TxnRequest read) {
-    return new QuickWork(store, MAX_READ_BYTES).fits(read);
+    return new QuickWork(store, false).fits(read);
   }
 
   /** Writer only. */
@@ -64,7 +66,7 @@ final class QuickWork {
     if (onlyPuts && batch.size() * store.largestVersionBytes() <= MAX_BATCH_BYTES) {
       return true;
     }
-    return batch.size() <= MAX_DECODED_COMMANDS && new QuickWork(store, MAX_BATCH_BYTES).fit(batch);
+    return batch.size() <= MAX_DECODED_COMMANDS && new QuickWork(store, true).fit(batch);
   }
 
   private boolean fit(List<CommittedEntry> batch) {
@@ -105,16 +107,19 @@ final class QuickWork {
   }
 
   private boolean fits(RangeRequest read) {
-    if (read.getRevision() != 0) {
-      return false; // an older value may be larger
-    }
     if (read.getRangeEnd().isEmpty()) {
-      return fits(read.getKey(), ByteString.EMPTY);
+      long revision = read.getRevision() > 0 ? read.getRevision() : store.revision();
+      return fits(read.getKey(), ByteString.EMPTY, revision);
+    }
+    if (read.getRevision() != 0) {
+      return false; // the tree's counts are those of the newest revision
     }
     if (!count(1) || !countBytes((long) read.getKey().size() + read.getRangeEnd().size())) {
       return false;
     }
-    KeySelection found = new RangeReader(store).select(read, store.revision(), stepsLeft);
+    // after a delete, other keys than now are within the limit
+    RangeRequest visited = writes ? read.toBuilder().clearLimit().build() : read;
+    KeySelection found = new RangeReader(store).select(visited, store.revision(), stepsLeft);
     stepsLeft = found.stepsLeft();
     if (stepsLeft < 0 || !count(found.first().size())) {
       return false;
@@ -144,11 +149,15 @@ final class QuickWork {
   }
 
   private boolean fits(ByteString key, ByteString rangeEnd) {
+    return fits(key, rangeEnd, store.revision());
+  }
+
+  private boolean fits(ByteString key, ByteString rangeEnd, long revision) {
     if (!count(1) || !countBytes((long) key.size() + rangeEnd.size())) {
       return false;
     }
     for (KeyHistory history : store.histories(key, rangeEnd)) {
-      KeyValue current = history.at(store.revision());
+      KeyValue current = history.at(revision);
       // a deleted key is visited, too
       long bytes = current == null ? history.key().size() : KeyHistory.bytes(current);
       if (!count(rangeEnd.isEmpty() ? 0 : 1) || !countBytes(bytes)) {

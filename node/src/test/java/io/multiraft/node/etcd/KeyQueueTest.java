@@ -127,6 +127,14 @@ class KeyQueueTest {
   }
 
   @Test
+  void isShortWithFewKeysAfterManyHaveLeft() {
+    List<Place> places = Stream.generate(this::enter).limit(100).toList();
+    assertThat(queue.isShort()).isFalse();
+    places.subList(2, 100).forEach(place -> queue.leave(place).join());
+    assertThat(queue.isShort()).isTrue();
+  }
+
+  @Test
   void refusesImplicitLeaseWhenGroupHasTooMany() {
     group.append(new KvCommand.SetQuota(1).encode()).join();
     assertThat(queue.enter(0, Optional.empty()))

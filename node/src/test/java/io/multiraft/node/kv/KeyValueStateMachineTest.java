@@ -332,13 +332,13 @@ class KeyValueStateMachineTest {
     assertThat(isQuick(Collections.nCopies(9, txn).toArray(KvCommand[]::new))).isFalse();
     assertThat(
             List.of(
-                txnOf(RangeRequest.newBuilder().setRevision(1)),
+                txnOf(RangeRequest.newBuilder().setRangeEnd(bytes("z")).setRevision(1)),
                 txnOf(RequestOp.newBuilder().setRequestTxn(TxnRequest.newBuilder())),
                 new KvCommand.LeaseKeepAlive(Collections.nCopies(33, 1L))))
         .noneMatch(this::isQuick);
     List<KvCommand> ofRanges =
         List.of(
-            txnOf(RangeRequest.newBuilder().setRangeEnd(bytes("z"))),
+            txnOf(RangeRequest.newBuilder().setRangeEnd(bytes("z")).setLimit(1)),
             txnOf(RequestOp.newBuilder().setRequestDeleteRange(delete.setRangeEnd(bytes("z")))),
             new KvCommand.DeleteRange(delete.build()),
             new KvCommand.Txn(TxnRequest.newBuilder().addCompare(range).build()));
@@ -401,6 +401,8 @@ class KeyValueStateMachineTest {
     put("a", "small");
     assertQuickRead(all(), true);
     assertQuickRead(all().setRevision(2), false);
+    assertQuickRead(RangeRequest.newBuilder().setKey(bytes("a")).setRevision(2), false);
+    assertQuickRead(RangeRequest.newBuilder().setKey(bytes("a")).setRevision(3), true);
   }
 
   @Test
