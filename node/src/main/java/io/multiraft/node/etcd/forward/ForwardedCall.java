@@ -1,6 +1,7 @@
 package io.multiraft.node.etcd.forward;
 
 import com.google.protobuf.MessageLite;
+import io.etcd.jetcd.api.KVGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Context;
@@ -21,6 +22,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,9 +134,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       return;
     }
     locator.onForwarding(address);
-    responses =
-        new ResponseExecutor(
-            client.getAttributes().get(ConnectionRegistry.EXECUTOR), this::reserve);
+    responses = new ResponseExecutor(workers(), this::reserve);
     CallOptions options = responses.addTo(CallOptions.DEFAULT.withDeadline(deadline));
     boolean owesRequest = nodeIsFull;
     nodeIsFull = false; // else a new message could overtake the replayed ones
@@ -158,6 +158,13 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     if (owesRequest) {
       requestFromClient();
     }
+  }
+
+  /** Lists must not hold up watch events, as on a node that has the group. */
+  private Executor workers() {
+    return client.getMethodDescriptor() == KVGrpc.getRangeMethod()
+        ? client.getAttributes().get(ConnectionRegistry.UNREAD_RESPONSES).readExecutor()
+        : client.getAttributes().get(ConnectionRegistry.EXECUTOR);
   }
 
   /** grpc-java would parse a response also after the call has ended. */

@@ -9,6 +9,8 @@ import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.Test;
 
 class ForwardedCallTest {
   private static final String GROUP = "team-a.default";
+  private static final ByteString KEY = ByteString.copyFromUtf8("key");
   private static final int LARGE_BYTES = 100_000;
 
   private final EventLoopGroup loops = EventLoopGroups.start(1, new DefaultThreadFactory("test"));
@@ -62,15 +65,18 @@ class ForwardedCallTest {
   }
 
   /** A client's call on this node. */
-  private static final class ClientPut extends ServerCall<PutRequest, PutResponse> {
+  private static class IncomingCall<Q, R> extends ServerCall<Q, R> {
+    private final MethodDescriptor<Q, R> method;
     private final Attributes attributes;
-    private final CompletableFuture<Status> closed = new CompletableFuture<>();
+    final CompletableFuture<Status> closed = new CompletableFuture<>();
 
-    private final BlockingQueue<Runnable> workers = new LinkedBlockingQueue<>();
-    private final UnreadResponses unread = new UnreadResponses(Runnable::run, ReadBudget.forHeap());
-    private volatile Consumer<PutResponse> onResponse = response -> {};
+    final BlockingQueue<Runnable> workers = new LinkedBlockingQueue<>();
+    final BlockingQueue<Runnable> readers = new LinkedBlockingQueue<>();
+    final UnreadResponses unread = new UnreadResponses(readers::add, ReadBudget.forHeap());
+    volatile Consumer<R> onResponse = response -> {};
 
-    ClientPut(ClientChannels links) {
+    IncomingCall(MethodDescriptor<Q, R> method, ClientChannels links) {
+      this.method = method;
       attributes =
           Attributes.newBuilder()
               .set(ConnectionRegistry.CLIENT_CHANNELS, links)
@@ -94,7 +100,7 @@ class ForwardedCallTest {
     }
 
     @Override
-    public void sendMessage(PutResponse response) {
+    public void sendMessage(R response) {
       onResponse.accept(response);
     }
 
@@ -114,8 +120,14 @@ class ForwardedCallTest {
     }
 
     @Override
-    public MethodDescriptor<PutRequest, PutResponse> getMethodDescriptor() {
-      return KVGrpc.getPutMethod();
+    public MethodDescriptor<Q, R> getMethodDescriptor() {
+      return method;
+    }
+  }
+
+  private static final class ClientPut extends IncomingCall<PutRequest, PutResponse> {
+    ClientPut(ClientChannels links) {
+      super(KVGrpc.getPutMethod(), links);
     }
   }
 
@@ -140,7 +152,19 @@ class ForwardedCallTest {
   /** The response has the previous value. */
   private ForwardedCall<PutRequest, PutResponse> put(
       GroupLocator locator, ClientPut client, int valueBytes) {
-    ForwardedCall<PutRequest, PutResponse> call =
+    return forward(
+        locator,
+        client,
+        PutRequest.newBuilder()
+            .setKey(KEY)
+            .setValue(ByteString.copyFrom(new byte[valueBytes]))
+            .setPrevKv(true)
+            .build());
+  }
+
+  private static <Q, R> ForwardedCall<Q, R> forward(
+      GroupLocator locator, IncomingCall<Q, R> client, Q request) {
+    ForwardedCall<Q, R> call =
         new ForwardedCall<>(
             client,
             CallForwarder.headers(ForwardHeaders.ANY_GROUP, GROUP),
@@ -149,12 +173,7 @@ class ForwardedCallTest {
             locator,
             Status.NOT_FOUND);
     call.start();
-    call.onMessage(
-        PutRequest.newBuilder()
-            .setKey(ByteString.copyFromUtf8("key"))
-            .setValue(ByteString.copyFrom(new byte[valueBytes]))
-            .setPrevKv(true)
-            .build());
+    call.onMessage(request);
     call.onHalfClose();
     return call;
   }
@@ -194,6 +213,24 @@ class ForwardedCallTest {
       }
 
       assertThat(seen).containsExactly(LARGE_BYTES, Thread.currentThread(), false);
+      assertThat(client.closed.get().getCode()).isEqualTo(Status.Code.OK);
+    }
+  }
+
+  @Test
+  void largeRangeGoesToTheThreadsOfReads() throws Exception {
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      putLargeValue(locator, links);
+      IncomingCall<RangeRequest, RangeResponse> client =
+          new IncomingCall<>(KVGrpc.getRangeMethod(), links);
+
+      forward(locator, client, RangeRequest.newBuilder().setKey(KEY).build());
+
+      while (!client.closed.isDone()) {
+        requireNonNull(client.readers.poll(1, TimeUnit.MINUTES), "a task for a reader").run();
+      }
       assertThat(client.closed.get().getCode()).isEqualTo(Status.Code.OK);
     }
   }
