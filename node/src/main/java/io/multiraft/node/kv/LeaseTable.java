@@ -34,7 +34,12 @@ final class LeaseTable {
   /** A search of all leases keeps those that expire within this time. */
   static final long LOOK_AHEAD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private record Due(Lease lease, long nanos) {}
+  private record Due(long leaseId, long nanos) implements Comparable<Due> {
+    @Override
+    public int compareTo(Due other) {
+      return Long.signum(nanos - other.nanos);
+    }
+  }
 
   private final ConcurrentNavigableMap<Long, Lease> leases = new ConcurrentSkipListMap<>();
   private volatile long bytes;
@@ -43,8 +48,7 @@ final class LeaseTable {
   private final AtomicLong nextCheckNanos = new AtomicLong();
 
   /** As the last search found them; since then they may have been renewed or removed. */
-  private final Queue<Due> due =
-      new PriorityQueue<>(1, (one, other) -> Long.signum(one.nanos() - other.nanos()));
+  private Queue<Due> due = new PriorityQueue<>(1);
 
   /** The size of the leases, as it counts against the quota. */
   long bytes() {
@@ -84,8 +88,8 @@ final class LeaseTable {
   }
 
   /**
-   * Up to {@code max} leases that have expired by the local clock, the earliest first. The writer
-   * does not wait for this.
+   * Up to {@code max} leases that have expired by the local clock. The writer does not wait for
+   * this.
    */
   synchronized List<KvCommand.ExpiredLease> expired(long nowNanos, int max) {
     if (nowNanos - nextCheckNanos.get() >= 0) {
@@ -95,12 +99,16 @@ final class LeaseTable {
     List<Due> untilRemoved = new ArrayList<>();
     while (expired.size() < max && !due.isEmpty() && nowNanos - due.peek().nanos() >= 0) {
       Due next = due.remove();
-      Optional<KvCommand.ExpiredLease> found = next.lease().expired(nowNanos);
-      if (found.isEmpty()) {
-        checkBy(next.lease().checkNanos());
-      } else if (leases.get(next.lease().id()) == next.lease()) {
-        expired.add(found.get());
-        untilRemoved.add(next);
+      Lease lease = leases.get(next.leaseId());
+      if (lease != null) {
+        lease
+            .expired(nowNanos)
+            .ifPresentOrElse(
+                found -> {
+                  expired.add(found);
+                  untilRemoved.add(next);
+                },
+                () -> checkBy(lease.checkNanos()));
       }
     }
     due.addAll(untilRemoved);
@@ -109,11 +117,11 @@ final class LeaseTable {
 
   private void searchAll(long nowNanos) {
     nextCheckNanos.set(nowNanos + Lease.HORIZON_NANOS); // first: leases change during the search
-    due.clear();
+    due = new PriorityQueue<>(1);
     for (Lease lease : leases.values()) {
       long nanos = lease.checkNanos();
       if (nanos - nowNanos < LOOK_AHEAD_NANOS) {
-        due.add(new Due(lease, nanos));
+        due.add(new Due(lease.id(), nanos));
       } else {
         checkBy(nanos);
       }
