@@ -205,17 +205,18 @@ class PortLimitsTest {
 
   @Test
   void silentConnectionsCannotFillTheReserve() throws Exception {
-    start(200, 1_000, 60_000, 64 << 20, 30);
+    start(200, 1_000, 600_000, 64 << 20, 30);
     for (int i = 0; i < 100; i++) {
       connectFrom("127.0.0.2");
     }
     awaitOpenConnections(100);
-    RawClient silent = connectFrom("127.0.0.2");
+    List<RawClient> silent = List.of(connectFrom("127.0.0.2"), connectFrom("127.0.0.2"));
+    Awaitility.await("one replaces the other")
+        .atMost(60, TimeUnit.SECONDS)
+        .until(() -> silent.stream().anyMatch(RawClient::isClosedByNode));
     awaitOpenConnections(101);
 
-    RawClient probe = connectFrom("127.0.0.2");
-    silent.awaitClose();
-    assertThat(probe.http("GET", "/readyz", Optional.empty())).startsWith("200");
+    assertThat(connectFrom("127.0.0.2").http("GET", "/readyz", Optional.empty())).startsWith("200");
   }
 
   private RawClient connectFrom(String source) throws IOException {

@@ -17,21 +17,31 @@ final class ConnectionLimits {
   /** The reserve is 2 % of a limit. */
   private static final int CONNECTIONS_PER_RESERVED = 50;
 
+  private static final String TOO_MANY = "too-many-connections";
+  private static final String TOO_MANY_OF_ADDRESS = "too-many-of-one-address";
+
   private final Map<InetAddress, Integer> byAddress = new ConcurrentHashMap<>();
   private final PortLimits limits;
   private final TrustedProxies proxies;
   private final PortMetrics metrics;
   private final UndetectedConnections undetected;
-  private final UndetectedConnections undetectedInReserve;
+
+  /** By the limit that they exceed. */
+  private final Map<String, UndetectedConnections> undetectedInReserve;
 
   ConnectionLimits(PortLimits limits, TrustedProxies proxies, PortMetrics metrics) {
     this.limits = limits;
     this.proxies = proxies;
     this.metrics = metrics;
     this.undetected = new UndetectedConnections(limits.maxUndetectedConnections());
-    int smallerLimit = Math.min(limits.maxConnections(), limits.maxConnectionsPerAddress());
     this.undetectedInReserve =
-        new UndetectedConnections(Math.max(1, smallerLimit / CONNECTIONS_PER_RESERVED / 2));
+        Map.of(
+            TOO_MANY, halfOfReserve(limits.maxConnections()),
+            TOO_MANY_OF_ADDRESS, halfOfReserve(limits.maxConnectionsPerAddress()));
+  }
+
+  private static UndetectedConnections halfOfReserve(int limit) {
+    return new UndetectedConnections(Math.max(1, limit / CONNECTIONS_PER_RESERVED / 2));
   }
 
   /**
@@ -39,9 +49,9 @@ final class ConnectionLimits {
    * get only half of the reserve, so that new ones replace them.
    */
   UndetectedConnections undetectedFor(Channel channel) {
-    return ConnectionAttributes.exceededLimit(channel).isPresent()
-        ? undetectedInReserve
-        : undetected;
+    return ConnectionAttributes.exceededLimit(channel)
+        .map(undetectedInReserve::get)
+        .orElse(undetected);
   }
 
   /** Counts a connection until it is closed. Returns false if it must be closed at once. */
@@ -49,8 +59,8 @@ final class ConnectionLimits {
     int ofAddress = countForAddress(channel);
     int open = metrics.opened();
     channel.closeFuture().addListener(closed -> metrics.closed());
-    return fits(channel, open, limits.maxConnections(), "too-many-connections")
-        && fits(channel, ofAddress, limits.maxConnectionsPerAddress(), "too-many-of-one-address");
+    return fits(channel, open, limits.maxConnections(), TOO_MANY)
+        && fits(channel, ofAddress, limits.maxConnectionsPerAddress(), TOO_MANY_OF_ADDRESS);
   }
 
   private boolean fits(Channel channel, int open, int limit, String reason) {
@@ -59,7 +69,7 @@ final class ConnectionLimits {
       return false;
     }
     if (open > limit) {
-      channel.attr(ConnectionAttributes.EXCEEDED_LIMIT).setIfAbsent(reason);
+      channel.attr(ConnectionAttributes.EXCEEDED_LIMIT).set(reason); // of two, the smaller limit
     }
     return true;
   }
