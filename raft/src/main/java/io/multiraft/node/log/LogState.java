@@ -15,8 +15,6 @@ import io.multiraft.node.log.record.LifecycleRecord.MemberRemoved;
 import io.multiraft.node.log.record.LifecycleRecord.OwnerChanged;
 import io.multiraft.node.log.record.LifecycleRecord.PeerSeen;
 import io.multiraft.node.raft.core.HardState;
-import io.netty.util.collection.IntObjectHashMap;
-import io.netty.util.collection.IntObjectMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -33,7 +31,7 @@ import java.util.stream.IntStream;
  */
 final class LogState {
   private final NodeState nodeState = new NodeState();
-  private final IntObjectMap<GroupLogState> groups = new IntObjectHashMap<>();
+  private final GroupIdMap<GroupLogState> groups = new GroupIdMap<>();
 
   /** By base offset. */
   private final TreeMap<Long, SegmentContents> segments = new TreeMap<>();
@@ -45,7 +43,7 @@ final class LogState {
   private final Map<Integer, Long> olderEntryBytes = new HashMap<>();
 
   /** A set of ids; most groups enter it again after each group index, so they are not boxed. */
-  private final IntObjectMap<Boolean> unindexedGroupIds = new IntObjectHashMap<>();
+  private final GroupIdMap<Boolean> unindexedGroupIds = new GroupIdMap<>();
 
   /** Begins with each group index, as every group has to be noted again then. */
   private long period;
@@ -59,7 +57,7 @@ final class LogState {
     return nodeState;
   }
 
-  Map<Integer, GroupLogState> groups() {
+  GroupIdMap<GroupLogState> groups() {
     return groups;
   }
 
@@ -146,14 +144,12 @@ final class LogState {
 
   /** Whether no group has records after the last group index. */
   boolean isIndexed() {
-    return unindexedGroupIds.isEmpty() && !unindexedRemovedGroups;
+    return unindexedGroupIds.size() == 0 && !unindexedRemovedGroups;
   }
 
   /** The groups with records after the last group index. */
   GroupIndex groupIndex() {
-    IntStream.Builder ids = IntStream.builder();
-    unindexedGroupIds.entries().forEach(entry -> ids.add(entry.key()));
-    return groupIndex(lastGroupIndexOffset, unindexedRemovedGroups, ids.build());
+    return groupIndex(lastGroupIndexOffset, unindexedRemovedGroups, unindexedGroupIds.groupIds());
   }
 
   /** The groups with records in this segment or a later one. */

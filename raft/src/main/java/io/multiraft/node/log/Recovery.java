@@ -171,7 +171,7 @@ final class Recovery {
     GroupIndex groupIndex =
         groupIndexCovering(segments.inOrder(), range); // the last one was replaced since
     for (int groupId : groupIndex.groupIds()) {
-      if (!replay.state().groups().containsKey(groupId)
+      if (replay.state().groups().get(groupId) == null
           && !replay.state().nodeState().isGone(groupId)) {
         replay.markDamaged(List.of(groupId), range.damage());
       }

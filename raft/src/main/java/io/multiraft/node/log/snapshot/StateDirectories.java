@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +53,7 @@ final class StateDirectories {
   void retain(Collection<Integer> groupIds) throws IOException {
     List<String> names = names();
     used = !names.isEmpty();
-    List<String> kept = groupIds.stream().map(StateDirectories::name).toList();
+    Set<String> kept = groupIds.stream().map(StateDirectories::name).collect(Collectors.toSet());
     boolean deleted = false;
     for (String name : names) {
       if (!kept.contains(name)) {
