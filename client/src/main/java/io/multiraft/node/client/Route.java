@@ -1,10 +1,14 @@
 package io.multiraft.node.client;
 
 import java.util.ArrayDeque;
+import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 
 /** The leader of a group and the requests that wait for it. Used on the client's event loop. */
 final class Route {
+  static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   final int groupId;
 
   /** Requests that wait until the leader is known. */
@@ -28,7 +32,17 @@ final class Route {
   /** Why the last lookup failed, for messages. */
   String lastFailure = "no node was asked yet";
 
+  private OptionalLong lastRetryNanos = OptionalLong.empty();
+
   Route(int groupId) {
     this.groupId = groupId;
+  }
+
+  /** Notes that a request needs a new search for the leader; returns whether another just did. */
+  boolean isRepeatedRetry(long nowNanos) {
+    boolean repeated =
+        lastRetryNanos.isPresent() && nowNanos - lastRetryNanos.getAsLong() < REPEAT_NANOS;
+    lastRetryNanos = OptionalLong.of(nowNanos);
+    return repeated;
   }
 }

@@ -10,7 +10,6 @@ import io.multiraft.node.wire.ResultCode;
 import io.netty.channel.EventLoop;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,9 +23,9 @@ import java.util.concurrent.TimeUnit;
  * another. Used on the client's event loop.
  */
 final class Router {
+  private static final int ASK_SOON_MILLIS = 1;
   private static final int ASK_AGAIN_MILLIS = 20;
   private static final int MAX_ASK_AGAIN_MILLIS = 500;
-  private static final int MAX_KNOWN_ENDPOINTS = 1_024;
 
   /**
    * How long a node may take to name the leader; doubled after each round over all nodes. Needed
@@ -40,7 +39,7 @@ final class Router {
   private final NodeTransport transport;
   private final EventLoop loop;
   private final FrameLimits limits;
-  private final List<String> endpoints;
+  private final Endpoints endpoints;
   private final IntObjectMap<Route> routes = new IntObjectHashMap<>();
   private final Map<String, NodeConnection> connections = new HashMap<>();
   private final Set<NodeConnection> unflushed = new LinkedHashSet<>();
@@ -51,7 +50,7 @@ final class Router {
     this.transport = transport;
     this.loop = loop;
     this.limits = new FrameLimits(config.maxFrameBytes(), FrameLimits.DEFAULT.maxEntries());
-    this.endpoints = new ArrayList<>(config.endpoints());
+    this.endpoints = new Endpoints(config.endpoints());
   }
 
   /** Queues a request for the next {@link #flush}. */
@@ -73,10 +72,12 @@ final class Router {
   }
 
   private Route route(int groupId) {
-    Route route = routes.get(groupId);
+    // Fibonacci hashing, since Netty's map uses only the low bits, in which ids may be equal
+    int key = Integer.reverse(groupId * 0x9e3779b9);
+    Route route = routes.get(key);
     if (route == null) {
       route = new Route(groupId);
-      routes.put(groupId, route);
+      routes.put(key, route);
     }
     return route;
   }
@@ -108,7 +109,9 @@ final class Router {
       scheduleFlush();
     } else {
       route.waiting.add(call);
-      findLeader(route, ASK_AGAIN_MILLIS);
+      // mostly the leader has moved long ago; if it is moving now, asking often does not help
+      findLeader(
+          route, route.isRepeatedRetry(transport.nanoTime()) ? ASK_AGAIN_MILLIS : ASK_SOON_MILLIS);
     }
   }
 
@@ -135,7 +138,7 @@ final class Router {
   }
 
   private void ask(Route route) {
-    String endpoint = endpoints.get(Math.floorMod(route.nextEndpoint++, endpoints.size()));
+    String endpoint = endpoints.next(route, transport.nanoTime());
     int doublings = Math.min(MAX_ASK_DOUBLINGS, route.failedLookups / endpoints.size());
     long deadline = transport.nanoTime() + (MIN_ASK_TIMEOUT_NANOS << doublings);
     send(
@@ -154,6 +157,7 @@ final class Router {
               public void onFailure(String reason) {
                 route.lookupPending = false;
                 route.nodesWithoutGroup = 0;
+                endpoints.failed(endpoint, transport.nanoTime());
                 lookupFailed(route, reason);
               }
             }));
@@ -217,16 +221,10 @@ final class Router {
 
   /** The connection to the leader that a member reports. */
   private Optional<NodeConnection> leader(GroupInfo group) {
-    group.config().servers().forEach(server -> addEndpoint(server.endpoint()));
+    group.config().servers().forEach(server -> endpoints.add(server.endpoint()));
     return group.leaderServerId().isEmpty()
         ? Optional.empty()
         : group.config().server(group.leaderServerId().getAsInt()).map(this::connection);
-  }
-
-  private void addEndpoint(String endpoint) {
-    if (!endpoints.contains(endpoint) && endpoints.size() < MAX_KNOWN_ENDPOINTS) {
-      endpoints.add(endpoint);
-    }
   }
 
   /** Finds an open connection by node, since the configured endpoint may be an alias. */
