@@ -142,7 +142,7 @@ public final class EtcdServer implements AutoCloseable {
     periodicTasks = new PeriodicChecks("etcd-timer", onFatal);
     UnaryCalls calls = new UnaryCalls(config.timeouts().requestMillis(), onFatal);
     LeaderWatchdog leaders = new LeaderWatchdog();
-    GroupExecutors groupWorkers = new GroupExecutors(workers, workerThreads);
+    GroupExecutors groupWorkers = new GroupExecutors(workers, workerThreads, System::nanoTime);
     WatchService watches = new WatchService(groupWorkers, leaders, watchBudget);
     LeaseService leases = new LeaseService(calls, leaders);
     KvService kv = new KvService(calls);

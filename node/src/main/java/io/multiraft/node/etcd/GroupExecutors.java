@@ -5,23 +5,30 @@ import io.multiraft.node.etcd.transport.FairExecutor;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Lets groups take turns at the workers with their watches, locks and observers. One write or a
  * restart can wake thousands of these, on as many connections. Thread-safe.
  */
 final class GroupExecutors {
+  /** With one task in each turn, all watches of a group would get as much as one connection. */
+  static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
   private final Executor workers;
+  private final LongSupplier nanoTime;
   private final int workerCount;
   private final Map<RaftServer, Executor> byGroup = new WeakHashMap<>();
 
-  GroupExecutors(Executor workers, int workerCount) {
+  GroupExecutors(Executor workers, int workerCount, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.workers = workers;
     this.workerCount = workerCount;
   }
 
   synchronized Executor of(GroupEndpoint group) {
     return byGroup.computeIfAbsent(
-        group.server(), server -> new FairExecutor(workers, workerCount));
+        group.server(), server -> new FairExecutor(workers, workerCount, SLICE_NANOS, nanoTime));
   }
 }

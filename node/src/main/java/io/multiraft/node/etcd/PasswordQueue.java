@@ -83,6 +83,7 @@ final class PasswordQueue {
    * cost that a guess is wrong. For the same reason a check counts until its turn, even if it is
    * skipped because its futures were cancelled.
    */
+  @SuppressWarnings("CollectionUndefinedEquality") // futures are known by their identity
   synchronized CompletableFuture<Boolean> check(Login login, Supplier<Boolean> work) {
     if (isFull(login)) {
       return refusal();

@@ -35,7 +35,7 @@ class ObserveStreamTest {
     ElectionService service =
         new ElectionService(
             new UnaryCalls(10_000, fatal -> {}),
-            new GroupExecutors(tasks::add, 1),
+            new GroupExecutors(tasks::add, 1, () -> 0),
             new LeaderWatchdog());
     LeaderRequest request = LeaderRequest.newBuilder().setName(bytes("throne")).build();
     Context.current()

@@ -24,10 +24,17 @@ class WatchServiceTest {
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final WatchService service =
       new WatchService(
-          new GroupExecutors(tasks::add, 1), new LeaderWatchdog(), ReadBudget.forWatches());
+          new GroupExecutors(tasks::add, 1, this::nanoTime),
+          new LeaderWatchdog(),
+          ReadBudget.forWatches());
 
   /** The group of each event that was sent. */
   private final List<Integer> sent = new ArrayList<>();
+
+  /** Two events take a slice. */
+  private long nanoTime() {
+    return sent.size() * GroupExecutors.SLICE_NANOS / 2;
+  }
 
   private void watch(InMemoryGroup group) {
     TestObserver<WatchResponse> client =
@@ -66,6 +73,6 @@ class WatchServiceTest {
     other.append(put).join();
     runWorkers();
 
-    assertThat(sent).hasSize(101).startsWith(1, 2, 1);
+    assertThat(sent).hasSize(101).startsWith(1, 1, 2, 1);
   }
 }

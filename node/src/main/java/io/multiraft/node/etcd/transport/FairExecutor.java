@@ -5,6 +5,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 
 /**
  * Runs the tasks of one source, such as a connection, on the shared workers, in order. Only a few
@@ -13,13 +14,26 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FairExecutor implements Executor {
   private final Executor workers;
   private final int maxAtOnce;
+  private final long sliceNanos;
+  private final LongSupplier nanoTime;
   private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicInteger atOnce = new AtomicInteger();
 
   /**
-   * @param maxAtOnce tasks that may be running or in the workers' queue
+   * Runs one task in each turn.
+   *
+   * @param maxAtOnce turns that may be running or in the workers' queue
    */
   public FairExecutor(Executor workers, int maxAtOnce) {
+    this(workers, maxAtOnce, 0, () -> 0);
+  }
+
+  /**
+   * @param sliceNanos a turn goes on with further tasks for so long
+   */
+  public FairExecutor(Executor workers, int maxAtOnce, long sliceNanos, LongSupplier nanoTime) {
+    this.sliceNanos = sliceNanos;
+    this.nanoTime = nanoTime;
     this.workers = workers;
     this.maxAtOnce = maxAtOnce;
   }
@@ -49,9 +63,12 @@ public final class FairExecutor implements Executor {
 
   private void turn() {
     try {
-      Runnable task = waiting.poll();
-      if (task != null) {
+      long beganNanos = nanoTime.getAsLong();
+      for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
         task.run();
+        if (nanoTime.getAsLong() - beganNanos >= sliceNanos) {
+          return;
+        }
       }
     } finally {
       atOnce.decrementAndGet();
