@@ -1,12 +1,19 @@
 package io.multiraft.node.etcd;
 
+import io.multiraft.node.GroupStatus;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.kv.KeyValueStateMachine;
+import io.multiraft.node.raft.Role;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** A group as the etcd services see it. */
 public record GroupEndpoint(String name, String namespace, RaftServer server) {
+  /** A leader that is slower than this may be gone. */
+  private static final long CATCH_UP_MILLIS = 250;
+
   public GroupEndpoint {
     Objects.requireNonNull(server, "server");
   }
@@ -25,6 +32,30 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
   /** Returns the store even while it is being rebuilt; for metadata such as the revision. */
   public KeyValueStateMachine store() {
     return (KeyValueStateMachine) server.stateMachine();
+  }
+
+  /**
+   * A read barrier for calls that also work without a quorum: it never fails, and gives up soon.
+   * Without it, a follower may lack the last write until the next heartbeat.
+   */
+  CompletableFuture<Void> tryCatchUp() {
+    GroupStatus status = server.outline();
+    return status.role() == Role.LEADER || status.leaderServerId().isEmpty()
+        ? CompletableFuture.completedFuture(null)
+        : server
+            .readBarrier()
+            .exceptionally(failure -> null)
+            .completeOnTimeout(null, CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Completes when the store has a revision, or that is known to be in the future. A client may
+   * have it from another member, as in each transaction of etcd's STM.
+   */
+  CompletableFuture<Void> awaitRevision(long revision) {
+    return revision <= store().revision()
+        ? CompletableFuture.completedFuture(null)
+        : server.readBarrier();
   }
 
   /**

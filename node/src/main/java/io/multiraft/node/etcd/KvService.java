@@ -51,8 +51,7 @@ public final class KvService extends KVGrpc.KVImplBase {
     }
     Caller caller = Caller.current();
     CompletableFuture<Void> barrier =
-        barrier(
-            group, caller, request.getSerializable() && isApplied(group, request.getRevision()));
+        barrier(group, caller, request.getSerializable(), request.getRevision());
     Callable<RangeResponse> read = () -> read(group, caller, request);
     if (request.getRangeEnd().isEmpty()) {
       calls.answerShortRead(observer, barrier, read);
@@ -71,22 +70,16 @@ public final class KvService extends KVGrpc.KVImplBase {
   }
 
   /**
-   * The client may know the revision from another member, as in each transaction of etcd's STM. A
-   * follower can learn of a commit as late as with the next heartbeat.
-   */
-  private static boolean isApplied(GroupEndpoint group, long revision) {
-    return revision <= group.store().revision();
-  }
-
-  /**
    * Completes when a read may start. For named clients no read is serializable: a member that is
    * cut off does not learn whether they were removed.
    */
   private static CompletableFuture<Void> barrier(
-      GroupEndpoint group, Caller caller, boolean serializable) {
-    return serializable && caller.client().isEmpty() && !group.store().lagsBehindClients()
-        ? CompletableFuture.completedFuture(null)
-        : group.server().readBarrier();
+      GroupEndpoint group, Caller caller, boolean serializable, long revision) {
+    if (!serializable || caller.client().isPresent() || group.store().lagsBehindClients()) {
+      return group.server().readBarrier();
+    }
+    group.store().noteSerializableRead();
+    return group.awaitRevision(revision);
   }
 
   private static RangeResponse read(GroupEndpoint group, Caller caller, RangeRequest request)
@@ -148,10 +141,7 @@ public final class KvService extends KVGrpc.KVImplBase {
     calls.answerReadBySize(
         observer,
         barrier(
-            group,
-            caller,
-            KvRequests.isSerializable(request)
-                && isApplied(group, KvRequests.newestRevision(request))),
+            group, caller, KvRequests.isSerializable(request), KvRequests.newestRevision(request)),
         () -> group.store().isQuickRead(request),
         () -> read(group, caller, request));
   }

@@ -119,6 +119,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
     Caller caller = Caller.current();
     calls.answerRead(
         observer,
+        group.awaitRevision(request.getRevision()),
         () -> {
           KeyValueStateMachine store = group.restoredStore();
           KvHash hash =

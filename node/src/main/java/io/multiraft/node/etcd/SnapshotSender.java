@@ -110,6 +110,7 @@ final class SnapshotSender {
   }
 
   private static EtcdSnapshot snapshot(GroupEndpoint group) throws IOException {
+    group.tryCatchUp().join();
     GroupStatus status = group.server().status();
     return group.restoredStore().etcdSnapshot(status.term(), status.appliedIndex());
   }

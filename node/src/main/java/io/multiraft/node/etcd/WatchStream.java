@@ -133,7 +133,8 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       // while the store is rebuilt, old changes would look new
       end(Optional.of(GrpcStatus.of(e).getStatus()));
     }
-    client.request(1);
+    // else a watch could start before its client's last write at another member, and report that
+    group.tryCatchUp().thenRun(() -> client.request(1));
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class KeyValueStateMachine
 
   private final int groupId;
   private final LeaseHolders leaseHolders;
+  private final RecentUse serializableReads = new RecentUse();
   private final LongSupplier nanoClock;
   private final Sweeper sweeper = new Sweeper(Sweeper.SHARED_THREAD, this::freeCompacted);
   private volatile long leasesSinceTerm;
@@ -329,9 +330,14 @@ public final class KeyValueStateMachine
     return listeners.watches();
   }
 
+  /** Has the leader send its commits at once for a while, so that such reads are rarely stale. */
+  public void noteSerializableRead() {
+    serializableReads.note(nanoClock.getAsLong());
+  }
+
   @Override
   public boolean isWatched() {
-    return listeners.size() > 0;
+    return listeners.size() > 0 || serializableReads.isRecent(nanoClock);
   }
 
   @Override

@@ -3,20 +3,27 @@ package io.multiraft.node.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.etcd.jetcd.api.HashKVRequest;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.ManagedChannel;
+import io.multiraft.node.RaftException;
 import io.multiraft.node.kv.KvCommand;
+import io.multiraft.node.raft.Role;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Clients of a follower see their own writes, although it forwards the leader's responses before it
@@ -106,6 +113,52 @@ class ReadYourWritesTest {
 
     group.silent = true;
     assertThat(kv.txn(txn).getResponsesCount()).as("it has the revision now").isOne();
+  }
+
+  @Test
+  void hashWaitsForRevisionOfOtherMember() {
+    HashKVRequest request = HashKVRequest.newBuilder().setRevision(putAtOtherMember()).build();
+    assertThat(MaintenanceGrpc.newBlockingStub(channel).hashKV(request).getHeader().getRevision())
+        .isEqualTo(request.getRevision());
+  }
+
+  @Test
+  void snapshotOfFollowerHasWritesAtOtherMembers() {
+    group.role = Role.FOLLOWER;
+    long revision = putAtOtherMember();
+    MaintenanceGrpc.newBlockingStub(channel)
+        .snapshot(SnapshotRequest.getDefaultInstance())
+        .forEachRemaining(piece -> {});
+    assertThat(group.endpoint().store().revision()).isEqualTo(revision);
+  }
+
+  @Test
+  void newWatchStreamOfFollowerStartsAfterWritesAtOtherMembers() throws Exception {
+    group.role = Role.FOLLOWER;
+    long revision = putAtOtherMember();
+    WatchClient watch = new WatchClient(channel, true);
+    watch.create(WatchCreateRequest.newBuilder().setKey(KEY));
+    assertThat(watch.next().getHeader().getRevision()).isEqualTo(revision);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void followerThatIsCutOffAcceptsWatches(boolean silent) throws Exception {
+    group.role = Role.FOLLOWER;
+    group.silent = silent;
+    group.failure = new RaftException(RaftException.Reason.NO_LEADER, "a test");
+    WatchClient watch = new WatchClient(channel, true);
+    watch.create(WatchCreateRequest.newBuilder().setKey(KEY));
+    assertThat(watch.next().getCreated()).isTrue();
+  }
+
+  @Test
+  void serializableReadAsksForCommitsAtOnce() {
+    RangeRequest.Builder read = RangeRequest.newBuilder().setKey(KEY);
+    kv.range(read.build());
+    assertThat(group.endpoint().store().isWatched()).isFalse();
+    kv.range(read.setSerializable(true).build());
+    assertThat(group.endpoint().store().isWatched()).isTrue();
   }
 
   /** Serializable reads must work without a quorum. */

@@ -268,6 +268,18 @@ class KeyValueStateMachineTest {
         .hasMessageContaining("has been compacted");
   }
 
+  @Test
+  void isWatchedForAWhileAfterSerializableRead() {
+    AtomicLong now = new AtomicLong();
+    KeyValueStateMachine read = new KeyValueStateMachine(1, new LeaseHolders(), now::get);
+    assertThat(read.isWatched()).isFalse();
+    read.noteSerializableRead();
+    now.set(RecentUse.RECENT_NANOS - 1);
+    assertThat(read.isWatched()).isTrue();
+    now.incrementAndGet();
+    assertThat(read.isWatched()).isFalse();
+  }
+
   private boolean isQuick(KvCommand... commands) {
     return machine.isQuick(
         Stream.of(commands).map(each -> new CommittedEntry(1, 1, each.encode())).toList());
