@@ -75,11 +75,13 @@ public final class KvService extends KVGrpc.KVImplBase {
    */
   private static CompletableFuture<Void> barrier(
       GroupEndpoint group, Caller caller, boolean serializable, long revision) {
-    if (!serializable || caller.client().isPresent() || group.store().lagsBehindClients()) {
+    if (!serializable || caller.client().isPresent()) {
       return group.server().readBarrier();
     }
     group.store().noteSerializableRead();
-    return group.awaitRevision(revision);
+    return group.store().lagsBehindClients()
+        ? group.server().readBarrier()
+        : group.awaitRevision(revision);
   }
 
   private static RangeResponse read(GroupEndpoint group, Caller caller, RangeRequest request)

@@ -64,7 +64,7 @@ final class SnapshotSender {
               .asRuntimeException());
       return;
     }
-    Pieces pieces = new Pieces(group, client);
+    Pieces pieces = new Pieces(client);
     Runnable onEnd = sendAhead(client);
     client.setOnReadyHandler(pieces::wakeUp);
     client.setOnCloseHandler(onEnd);
@@ -103,6 +103,7 @@ final class SnapshotSender {
       caller
           .checks(snapshot.auth())
           .requireRootForAllKeys(); // users may have changed since the first check
+      pieces.header = UnaryCalls.header(group, snapshot.revision());
       pieces.remainingBytes = snapshot.fileBytes();
       snapshot.writeTo(pieces);
       pieces.end();
@@ -118,15 +119,14 @@ final class SnapshotSender {
   /** Sends pieces of equal size, as fast as the client reads them. */
   private static final class Pieces extends OutputStream {
     private final ServerCallStreamObserver<SnapshotResponse> client;
-    private final ResponseHeader header;
     private final byte[] piece = new byte[PIECE_BYTES];
     private int filled;
+    private ResponseHeader header;
     private long remainingBytes;
     private final ReadingPace pace = new ReadingPace();
 
-    Pieces(GroupEndpoint group, ServerCallStreamObserver<SnapshotResponse> client) {
+    Pieces(ServerCallStreamObserver<SnapshotResponse> client) {
       this.client = client;
-      this.header = UnaryCalls.header(group, group.store().revision());
     }
 
     synchronized void wakeUp() {

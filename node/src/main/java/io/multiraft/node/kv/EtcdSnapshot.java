@@ -75,6 +75,11 @@ public final class EtcdSnapshot implements AutoCloseable {
     return database.fileBytes() + CHECKSUM_BYTES;
   }
 
+  /** The newest revision in the file. */
+  public long revision() {
+    return revision;
+  }
+
   /** The users and roles in the snapshot. */
   public AuthState auth() {
     return auth;

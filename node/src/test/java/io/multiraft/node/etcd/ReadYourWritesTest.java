@@ -126,10 +126,11 @@ class ReadYourWritesTest {
   void snapshotOfFollowerHasWritesAtOtherMembers() {
     group.role = Role.FOLLOWER;
     long revision = putAtOtherMember();
-    MaintenanceGrpc.newBlockingStub(channel)
-        .snapshot(SnapshotRequest.getDefaultInstance())
-        .forEachRemaining(piece -> {});
-    assertThat(group.endpoint().store().revision()).isEqualTo(revision);
+    assertThat(
+            MaintenanceGrpc.newBlockingStub(channel).snapshot(SnapshotRequest.getDefaultInstance()))
+        .toIterable()
+        .extracting(piece -> piece.getHeader().getRevision())
+        .containsOnly(revision);
   }
 
   @Test
