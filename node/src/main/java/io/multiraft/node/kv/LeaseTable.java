@@ -32,7 +32,7 @@ final class LeaseTable {
   static final int LEASE_BYTES = 256;
 
   /** A search of all leases keeps those that expire within this time. */
-  static final long LOOK_AHEAD_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final long LOOK_AHEAD_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private record Due(long leaseId, long nanos) implements Comparable<Due> {
     @Override

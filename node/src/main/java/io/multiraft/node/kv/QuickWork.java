@@ -29,7 +29,7 @@ final class QuickWork {
 
   private static final int MAX_KEYS_AND_LEASES = 32;
 
-  /** In the tree of keys, for reads: enough to count a million keys, or to pass deleted ones. */
+  /** In the tree of keys, for reads: they skip whole nodes that are deleted or only counted. */
   private static final int MAX_STEPS = 256;
 
   private final RevisionStore store;

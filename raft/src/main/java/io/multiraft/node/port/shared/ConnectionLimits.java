@@ -69,7 +69,7 @@ final class ConnectionLimits {
       return false;
     }
     if (open > limit) {
-      channel.attr(ConnectionAttributes.EXCEEDED_LIMIT).set(reason); // of two, the smaller limit
+      channel.attr(ConnectionAttributes.EXCEEDED_LIMIT).set(reason); // if both: the address's
     }
     return true;
   }
