@@ -1,6 +1,8 @@
 package io.multiraft.node.log;
 
 import io.multiraft.node.raft.LogEntry;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The newest entries of one group in memory. Entries that are not durable are always kept; durable
@@ -27,6 +29,7 @@ final class EntryCache {
   private long lastIndex;
   private long lastDurableIndex;
   private long bytes;
+  private long budgetedBytes;
   private boolean recentlyUsed;
   private boolean closed;
 
@@ -35,10 +38,30 @@ final class EntryCache {
     this.budget = budget;
   }
 
-  /** Returns the entry, or null if it is not cached. */
-  synchronized LogEntry get(long index) {
+  /**
+   * Returns the entries of a range as far as they are cached, and within {@code maxBytes} of
+   * payloads unless it is only one.
+   */
+  synchronized List<LogEntry> get(long fromIndex, long toIndex, long maxBytes) {
     recentlyUsed = true;
-    return index >= firstIndex && index <= lastIndex ? slots[slot(index)] : null;
+    long last = Math.min(toIndex, lastIndex);
+    if (fromIndex < firstIndex || fromIndex > last) {
+      return List.of();
+    }
+    if (fromIndex == last) { // the most frequent case by far where many groups are written
+      return List.of(slots[slot(last)]);
+    }
+    List<LogEntry> entries = new ArrayList<>((int) (last - fromIndex + 1));
+    long payloadBytes = 0;
+    for (long index = fromIndex; index <= last; index++) {
+      LogEntry entry = slots[slot(index)];
+      payloadBytes += entry.payload().length;
+      if (payloadBytes > maxBytes && index > fromIndex) {
+        break;
+      }
+      entries.add(entry);
+    }
+    return entries;
   }
 
   /** Returns the index of the oldest entry; the largest number if there is none. */
@@ -58,6 +81,7 @@ final class EntryCache {
     while (lastIndex >= index && lastIndex >= firstIndex) {
       remove(lastIndex--);
     }
+    updateBudget();
     lastDurableIndex = Math.min(lastDurableIndex, index - 1);
   }
 
@@ -66,11 +90,12 @@ final class EntryCache {
     while (firstIndex < index && firstIndex <= lastIndex) {
       remove(firstIndex++);
     }
+    updateBudget();
     shrink();
   }
 
-  /** Adds the entry after the last one. */
-  synchronized void append(long index, LogEntry entry) {
+  /** Adds entries after the last one; the first of them has this index. */
+  synchronized void append(long index, List<LogEntry> entries) {
     if (closed) {
       return;
     }
@@ -78,12 +103,16 @@ final class EntryCache {
       firstIndex = index;
       lastIndex = index - 1;
     }
-    if (index - firstIndex == slots.length) {
-      grow();
+    int count = (int) (index - firstIndex) + entries.size();
+    if (count > slots.length) {
+      grow(count);
     }
-    lastIndex = index;
-    slots[slot(index)] = entry;
-    addBytes(sizeBytes(entry));
+    for (int i = 0; i < entries.size(); i++) {
+      LogEntry entry = entries.get(i);
+      slots[slot(++lastIndex)] = entry;
+      bytes += sizeBytes(entry);
+    }
+    updateBudget();
   }
 
   /** Entries up to this one are durable, so they may be evicted. */
@@ -114,7 +143,8 @@ final class EntryCache {
     closed = true;
     slots = NONE;
     lastIndex = firstIndex - 1;
-    addBytes(-bytes);
+    bytes = 0;
+    updateBudget();
     budget.unregister(this);
   }
 
@@ -122,6 +152,7 @@ final class EntryCache {
     while (bytes > limitBytes && firstIndex <= Math.min(lastIndex, lastEvictable)) {
       remove(firstIndex++);
     }
+    updateBudget();
     shrink();
   }
 
@@ -133,13 +164,13 @@ final class EntryCache {
   }
 
   private void remove(long index) {
-    addBytes(-sizeBytes(slots[slot(index)]));
+    bytes -= sizeBytes(slots[slot(index)]);
     slots[slot(index)] = null;
   }
 
-  private void grow() {
+  private void grow(int count) {
     LogEntry[] old = slots;
-    slots = new LogEntry[Math.max(INITIAL_SLOTS, old.length * 2)];
+    slots = new LogEntry[Math.max(INITIAL_SLOTS, Integer.highestOneBit(2 * count - 1))];
     for (long index = firstIndex; index <= lastIndex; index++) {
       slots[slot(index)] = old[(int) (index & (old.length - 1))];
     }
@@ -149,9 +180,12 @@ final class EntryCache {
     return (int) (index & (slots.length - 1));
   }
 
-  private void addBytes(long delta) {
-    bytes += delta;
-    budget.addBytes(delta);
+  /** Once for many entries, since all event loops share the budget's counter. */
+  private void updateBudget() {
+    if (bytes != budgetedBytes) {
+      budget.addBytes(bytes - budgetedBytes);
+      budgetedBytes = bytes;
+    }
   }
 
   private static long sizeBytes(LogEntry entry) {

@@ -136,22 +136,16 @@ public final class GroupLog implements MemberLog {
       return true;
     }
     List<LogEntry> all = new ArrayList<>(oldest);
-    for (long index = firstIndex() + oldest.size(); index <= lastIndex(); index++) {
-      LogEntry entry = cache.get(index);
-      if (entry == null) {
-        return false;
-      }
-      all.add(entry);
+    all.addAll(cache.get(firstIndex() + oldest.size(), lastIndex(), Long.MAX_VALUE));
+    if (firstIndex() + all.size() <= lastIndex()) {
+      return false;
     }
     addStaged(
         StagedWrite.Housekeeping.of(
             new TailRewritten(groupId, firstIndex(), entryIndex.previousTerm())));
     addStaged(new StagedEntries(this, firstIndex(), nextAppendId, all, true));
     truncate(firstIndex());
-    for (LogEntry entry : all) {
-      entryIndex.append(entry.term(), entry.type(), ~nextAppendId++);
-      cache.append(lastIndex(), entry);
-    }
+    appendUnsynced(all);
     return true;
   }
 
@@ -233,24 +227,7 @@ public final class GroupLog implements MemberLog {
   @Override
   public List<LogEntry> cachedEntries(long fromIndex, long toIndex, long maxBytes, int maxEntries) {
     checkRange(fromIndex, toIndex, maxEntries);
-    LogEntry first = cache.get(fromIndex);
-    if (first != null && (fromIndex == toIndex || maxEntries == 1)) {
-      return List.of(first); // the most frequent case by far where many groups are written
-    }
-    List<LogEntry> result = new ArrayList<>();
-    long bytes = 0;
-    for (long index = fromIndex; index <= toIndex && result.size() < maxEntries; index++) {
-      LogEntry entry = cache.get(index);
-      if (entry == null) {
-        break;
-      }
-      bytes += entry.payload().length;
-      if (bytes > maxBytes && !result.isEmpty()) {
-        break;
-      }
-      result.add(entry);
-    }
-    return result;
+    return cache.get(fromIndex, Math.min(toIndex, fromIndex + maxEntries - 1), maxBytes);
   }
 
   @Override
@@ -270,10 +247,14 @@ public final class GroupLog implements MemberLog {
     }
     truncate(fromIndex);
     addStaged(new StagedEntries(this, fromIndex, nextAppendId, List.copyOf(entries), false));
+    appendUnsynced(entries);
+  }
+
+  private void appendUnsynced(List<LogEntry> entries) {
+    cache.append(lastIndex() + 1, entries);
     for (int i = 0; i < entries.size(); i++) {
       LogEntry entry = entries.get(i);
       entryIndex.append(entry.term(), entry.type(), ~nextAppendId++);
-      cache.append(lastIndex(), entry);
     }
   }
 

@@ -18,6 +18,9 @@ final class StagedEntries implements StagedWrite {
   private final List<LogEntry> entries;
   private final boolean rewritesTail;
 
+  /** Of their records. Counted while the entries are in the processor's caches. */
+  private final int entryBytes;
+
   /** Null if none follows. */
   private HardState hardState;
 
@@ -37,6 +40,7 @@ final class StagedEntries implements StagedWrite {
     this.firstAppendId = firstAppendId;
     this.entries = entries;
     this.rewritesTail = rewritesTail;
+    this.entryBytes = bytesOf(entries);
   }
 
   /** Writes this hard state after the entries. Before the batch is submitted. */
@@ -66,15 +70,15 @@ final class StagedEntries implements StagedWrite {
 
   @Override
   public long recordBytes() {
-    return entryBytes() + hardStateBytes();
+    return (long) entryBytes + hardStateBytes();
   }
 
-  private long entryBytes() {
+  private static int bytesOf(List<LogEntry> entries) {
     long bytes = 0;
     for (int i = 0; i < entries.size(); i++) {
       bytes += EntryCodec.entryBytes(entries.get(i));
     }
-    return bytes;
+    return Math.toIntExact(bytes);
   }
 
   private int hardStateBytes() {
@@ -106,7 +110,7 @@ final class StagedEntries implements StagedWrite {
 
   @Override
   public void applyTo(LogState state, long blockOffset, long logOffset) {
-    state.applyEntries(groupId, firstIndex + entries.size() - 1, entryBytes());
+    state.applyEntries(groupId, firstIndex + entries.size() - 1, entryBytes);
     GroupLogState group = rewritesTail ? state.groups().get(groupId) : null;
     if (group != null) {
       group.entriesRewritten(log::oldestReadOffset, logOffset);

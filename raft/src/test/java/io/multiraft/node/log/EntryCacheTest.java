@@ -2,6 +2,7 @@ package io.multiraft.node.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.raft.LogEntry;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,31 +17,27 @@ class EntryCacheTest {
   void evictsEntriesOfIdleGroups() {
     List<EntryCache> caches = IntStream.range(0, 50).mapToObj(i -> cache()).toList();
     for (EntryCache cache : caches) {
-      for (int index = 1; index <= 5; index++) {
-        cache.append(index, NodeLogTest.entries(1, index, 1, 100_000).get(0));
-      }
+      cache.append(1, NodeLogTest.entries(1, 1, 5, 100_000));
       cache.markDurable(5);
     }
     assertThat(budget.bytes()).isBetween(NODE_BYTES / 4L, (long) NODE_BYTES);
-    assertThat(caches.get(49).get(5)).as("the newest").isNotNull();
-    assertThat(caches.get(0).get(5)).as("the oldest").isNull();
+    assertThat(has(caches.get(49), 5)).as("the newest").isTrue();
+    assertThat(has(caches.get(0), 5)).as("the oldest").isFalse();
   }
 
   /** A leader may apply an entry that only its followers have on disk. */
   @Test
   void keepsAppliedEntriesUntilTheyAreDurable() {
     EntryCache cache = cache();
-    for (int index = 1; index <= 3; index++) {
-      cache.append(index, NodeLogTest.entries(1, index, 1, 100).get(0));
-    }
+    cache.append(1, NodeLogTest.entries(1, 1, 3, 100));
     cache.markDurable(1);
     cache.evictApplied(2, 3);
-    assertThat(cache.get(1)).isNull();
-    assertThat(cache.get(2)).isNotNull();
+    assertThat(has(cache, 1)).isFalse();
+    assertThat(has(cache, 2)).isTrue();
     cache.markDurable(3);
     cache.evictApplied(2, 3);
-    assertThat(cache.get(2)).isNull();
-    assertThat(cache.get(3)).isNotNull();
+    assertThat(has(cache, 2)).isFalse();
+    assertThat(has(cache, 3)).isTrue();
     cache.evictApplied(3, 3);
     assertThat(budget.bytes()).isZero();
   }
@@ -48,18 +45,55 @@ class EntryCacheTest {
   @Test
   void keepsMoreForTheStateMachineThanForAFollower() {
     EntryCache cache = cache();
-    for (int index = 1; index <= 10; index++) {
-      cache.append(index, NodeLogTest.entries(1, index, 1, 100_000).get(0));
-    }
+    cache.append(1, NodeLogTest.entries(1, 1, 10, 100_000));
     cache.markDurable(10);
 
     cache.evictApplied(2, 0);
-    assertThat(cache.get(2)).isNull();
-    assertThat(cache.get(3)).isNotNull();
+    assertThat(has(cache, 2)).isFalse();
+    assertThat(has(cache, 3)).isTrue();
 
     cache.evictApplied(10, 0);
-    assertThat(cache.get(9)).isNull();
-    assertThat(cache.get(10)).isNotNull();
+    assertThat(has(cache, 9)).isFalse();
+    assertThat(has(cache, 10)).isTrue();
+  }
+
+  @Test
+  void returnsRangesAcrossAppendsOfAnySize() {
+    List<LogEntry> entries = NodeLogTest.entries(1, 1, 70, 100);
+    for (int split = 6; split < entries.size(); split++) {
+      EntryCache cache = cache();
+      cache.append(1, entries.subList(0, split));
+      cache.compact(6);
+      cache.append(split + 1, entries.subList(split, entries.size()));
+
+      assertThat(cache.get(6, 99, Long.MAX_VALUE)).isEqualTo(entries.subList(5, 70));
+      assertThat(cache.get(6, 8, Long.MAX_VALUE)).isEqualTo(entries.subList(5, 8));
+      assertThat(cache.get(6, 99, 299)).hasSize(2);
+      assertThat(cache.get(6, 99, 0)).as("at least one").hasSize(1);
+      assertThat(cache.get(5, 99, Long.MAX_VALUE)).isEmpty();
+      assertThat(cache.get(71, 99, Long.MAX_VALUE)).isEmpty();
+    }
+  }
+
+  @Test
+  void budgetFollowsEachChange() {
+    EntryCache cache = cache();
+    cache.append(1, NodeLogTest.entries(1, 1, 10, 100));
+    long entryBytes = budget.bytes() / 10;
+    assertThat(entryBytes).isGreaterThan(100);
+    cache.truncate(9);
+    assertThat(budget.bytes()).isEqualTo(8 * entryBytes);
+    cache.compact(3);
+    assertThat(budget.bytes()).isEqualTo(6 * entryBytes);
+    cache.markDurable(4);
+    cache.evictUnlessRecentlyUsed();
+    assertThat(budget.bytes()).isEqualTo(4 * entryBytes);
+    cache.close();
+    assertThat(budget.bytes()).isZero();
+  }
+
+  private static boolean has(EntryCache cache, long index) {
+    return !cache.get(index, index, Long.MAX_VALUE).isEmpty();
   }
 
   private EntryCache cache() {

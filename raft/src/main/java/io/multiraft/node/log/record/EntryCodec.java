@@ -54,14 +54,19 @@ public final class EntryCodec {
    */
   static void putEntryHeader(ByteBuffer out, int groupId, long index, LogEntry entry, CRC32C crc) {
     int start = out.position();
-    out.put(ENTRY).put((byte) (entry.hasCrc() ? HAS_CRC : 0)).put(entry.type()).put((byte) 0);
-    out.putInt(entryBytes(entry) - PREFIX_BYTES);
-    out.putInt(groupId).putInt(entry.payloadCrc());
+    int kind = ENTRY | (entry.hasCrc() ? HAS_CRC : 0) << 8 | (entry.type() & 0xff) << 16;
+    // Whole longs: the checksum reads them at once, and would wait for smaller stores to finish.
+    out.putLong(pair(kind, entryBytes(entry) - PREFIX_BYTES));
+    out.putLong(pair(groupId, entry.payloadCrc()));
     out.putLong(index).putLong(entry.term()).putLong(entry.timestampMicros());
     crc.reset();
     crc.update(out.array(), out.arrayOffset() + start, out.position() - start);
     crc.update(entry.payload(), 0, entry.payload().length);
     out.putInt((int) crc.getValue());
+  }
+
+  private static long pair(int first, int second) {
+    return Integer.toUnsignedLong(first) | (long) second << Integer.SIZE;
   }
 
   /** Reads the header at the buffer's position, which does not change. */
