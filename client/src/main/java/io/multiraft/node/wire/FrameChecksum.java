@@ -35,9 +35,12 @@ final class FrameChecksum {
     int coveredBytes = request ? REQUEST_COVERED_BYTES : RESPONSE_COVERED_BYTES;
     int legacyBytes = legacyBytes(request);
     int restBytes = Flags.extensionBytes(flags) + (coversBody(request, flags) ? bodyBytes : 0);
-    crc.reset();
     ByteBuffer frame = buffer.internalNioBuffer(start, legacyBytes + restBytes);
     int at = frame.position();
+    if (restBytes <= AlignedCrc.MAX_BYTES - coveredBytes) {
+      return AlignedCrc.ofThread().of(frame, at, coveredBytes, at + legacyBytes, restBytes);
+    }
+    crc.reset();
     crc.update(frame.limit(at + coveredBytes));
     crc.update(frame.limit(at + legacyBytes + restBytes).position(at + legacyBytes));
     return value();
