@@ -14,6 +14,9 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
   /** A leader that is slower than this may be gone. */
   private static final long CATCH_UP_MILLIS = 250;
 
+  /** Longer, since the call fails if it gives up. */
+  private static final long AWAIT_REVISION_MILLIS = 1_000;
+
   public GroupEndpoint {
     Objects.requireNonNull(server, "server");
   }
@@ -50,12 +53,16 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
 
   /**
    * Completes when the store has a revision, or that is known to be in the future. A client may
-   * have it from another member, as in each transaction of etcd's STM.
+   * have it from another member, as in each transaction of etcd's STM. These calls are answered
+   * without a quorum too, so it gives up soon.
    */
   CompletableFuture<Void> awaitRevision(long revision) {
-    return revision <= store().revision()
+    return revision <= store().revision() || server.outline().leaderServerId().isEmpty()
         ? CompletableFuture.completedFuture(null)
-        : server.readBarrier();
+        : server
+            .readBarrier()
+            .copy()
+            .completeOnTimeout(null, AWAIT_REVISION_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**

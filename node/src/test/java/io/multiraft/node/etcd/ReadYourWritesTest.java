@@ -1,6 +1,7 @@
 package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.HashKVRequest;
@@ -18,7 +19,9 @@ import io.multiraft.node.RaftException;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.raft.Role;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +116,21 @@ class ReadYourWritesTest {
 
     group.silent = true;
     assertThat(kv.txn(txn).getResponsesCount()).as("it has the revision now").isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void memberThatIsCutOffReportsFutureRevision(boolean knowsLeader) {
+    RangeRequest.Builder read = RangeRequest.newBuilder().setKey(KEY).setSerializable(true);
+    read.setRevision(putAtOtherMember());
+    group.role = Role.FOLLOWER;
+    group.leaderServerId = knowsLeader ? OptionalInt.of(2) : OptionalInt.empty();
+    group.silent = true;
+    AtomicBoolean askedLeader = new AtomicBoolean();
+    group.onReadBarrier = () -> askedLeader.set(true);
+
+    assertThatThrownBy(() -> kv.range(read.build())).hasMessageContaining("future revision");
+    assertThat(askedLeader.get()).isEqualTo(knowsLeader);
   }
 
   @Test
