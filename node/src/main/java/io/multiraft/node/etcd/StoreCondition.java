@@ -7,7 +7,6 @@ import io.multiraft.node.kv.KvException;
 import io.multiraft.node.kv.RangeIndex;
 import io.multiraft.node.kv.StoreListeners;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -86,11 +85,7 @@ final class StoreCondition implements KeyValueStateMachine.Listener {
   }
 
   private void execute() {
-    try {
-      workers.execute(this::runCheck);
-    } catch (RejectedExecutionException e) {
-      closed();
-    }
+    workers.execute(this::runCheck);
   }
 
   private void runCheck() {

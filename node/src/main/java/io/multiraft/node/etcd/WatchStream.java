@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
@@ -189,11 +188,7 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
 
   private void scheduleRun() {
     if (runScheduled.compareAndSet(false, true)) {
-      try {
-        workers.execute(this::run);
-      } catch (RejectedExecutionException e) {
-        runScheduled.set(false); // the server is closed
-      }
+      workers.execute(this::run);
     }
   }
 

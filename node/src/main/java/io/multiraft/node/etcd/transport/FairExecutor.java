@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Runs the tasks of one source, such as a connection, on the shared workers, in order. Only a few
- * of them are in the workers' queue at a time, so a busy source cannot starve others. Thread-safe.
+ * of them are in the workers' queue at a time, so a busy source cannot starve others. Tasks are
+ * dropped once the workers are shut down. Thread-safe.
  */
 public final class FairExecutor implements Executor {
   private final Executor workers;
