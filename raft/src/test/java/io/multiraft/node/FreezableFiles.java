@@ -49,6 +49,11 @@ final class FreezableFiles implements FileLayer {
   }
 
   @Override
+  public boolean exists(Path path) throws IOException {
+    return real.exists(path);
+  }
+
+  @Override
   public OpenFile create(Path file) throws IOException {
     return new Freezable(real.create(file));
   }

@@ -107,15 +107,17 @@ final class ClusterDisk implements FileLayer {
 
   @Override
   public void createDirectories(Path path) throws IOException {
-    if (isReal(path)) {
-      memory.createDirectories(directory.resolve(STATES)); // so that it is listed
-    }
     layer(path).createDirectories(path);
   }
 
   @Override
   public List<String> list(Path path) throws IOException {
     return layer(path).list(path);
+  }
+
+  @Override
+  public boolean exists(Path path) throws IOException {
+    return layer(path).exists(path);
   }
 
   @Override

@@ -334,6 +334,12 @@ public final class SimulatedFiles implements FileLayer {
   }
 
   @Override
+  public synchronized boolean exists(Path path) throws IOException {
+    checkPower();
+    return directory(path.getParent()) != null && content(path) != null;
+  }
+
+  @Override
   public synchronized OpenFile create(Path file) throws IOException {
     if (content(file) != null) {
       throw new IOException("exists: " + file);

@@ -24,7 +24,7 @@ public final class DurableFiles {
   public static FileLayer.OpenFile createTemporary(FileLayer files, Path directory, String name)
       throws IOException {
     String temporary = name + TEMPORARY_SUFFIX;
-    if (files.list(directory).contains(temporary)) {
+    if (files.exists(directory.resolve(temporary))) {
       files.delete(directory.resolve(temporary));
     }
     return files.create(directory.resolve(temporary));

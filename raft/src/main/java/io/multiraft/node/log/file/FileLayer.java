@@ -17,6 +17,9 @@ public interface FileLayer {
   /** Names (not paths) of the files in a directory, sorted. */
   List<String> list(Path directory) throws IOException;
 
+  /** Whether there is such a file or directory. Throws if that cannot be found out. */
+  boolean exists(Path path) throws IOException;
+
   /** Creates a new, empty file for reading and writing; fails if it exists. */
   OpenFile create(Path file) throws IOException;
 

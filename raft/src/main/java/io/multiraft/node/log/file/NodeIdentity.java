@@ -88,7 +88,7 @@ public final class NodeIdentity implements AutoCloseable {
     try {
       Path file = directory.resolve(FILE_NAME);
       NodeIdentity next;
-      if (files.list(directory).contains(FILE_NAME)) {
+      if (files.exists(directory.resolve(FILE_NAME))) {
         NodeIdentity last = read(files, file, lock);
         if (last.nodeId != nodeId) {
           throw new NodeIdentityException(
@@ -169,7 +169,7 @@ public final class NodeIdentity implements AutoCloseable {
   }
 
   private static void refuseLogWithoutIdentity(FileLayer files, Path directory) throws IOException {
-    if (!files.list(directory).contains(SegmentName.DIRECTORY)) {
+    if (!files.exists(directory.resolve(SegmentName.DIRECTORY))) {
       return;
     }
     Path log = directory.resolve(SegmentName.DIRECTORY);

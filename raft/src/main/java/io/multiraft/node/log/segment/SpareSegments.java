@@ -64,6 +64,6 @@ public final class SpareSegments {
 
   /** Somebody who is short of space may have deleted it. */
   private boolean isGone(Path file) throws IOException {
-    return !files.list(directory).contains(file.getFileName().toString());
+    return !files.exists(file);
   }
 }

@@ -44,9 +44,7 @@ final class StateDirectories {
 
   /** Names of the groups' directories; the first one creates the directory around them. */
   private List<String> names() throws IOException {
-    return files.list(directory.getParent()).contains(DIRECTORY_NAME)
-        ? files.list(directory)
-        : List.of();
+    return files.exists(directory) ? files.list(directory) : List.of();
   }
 
   /** Deletes the directories of all other groups. Called before any state machine is created. */
@@ -80,7 +78,7 @@ final class StateDirectories {
 
   private void deleteNow(int groupId) {
     try {
-      if (names().contains(name(groupId))) {
+      if (files.exists(directory.resolve(name(groupId)))) {
         files.deleteDirectory(directory.resolve(name(groupId)));
         files.syncDirectory(directory);
       }
