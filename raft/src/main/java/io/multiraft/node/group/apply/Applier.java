@@ -112,7 +112,7 @@ public final class Applier {
     this.pools = pools;
     this.loop = loop;
     this.outcome = outcome;
-    this.current = new CurrentStateMachine(name, factory, saved, pools.closers());
+    this.current = new CurrentStateMachine(name, factory, saved, pools);
     this.recovery = new StateRecovery(saved);
     this.batches = new BatchApplier(log, hash, pools.nanoTime());
     begin();
@@ -313,7 +313,7 @@ public final class Applier {
       applyingSinceNanos = pools.nanoTime().getAsLong(); // a sync that hangs must be noticed, too
     }
     run(
-        pools.apply(),
+        isOnDisk ? pools.stateSyncs() : pools.apply(),
         () -> {
           if (from.disk().isPresent()) {
             from.disk().get().sync(point.index());

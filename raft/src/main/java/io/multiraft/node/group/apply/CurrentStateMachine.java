@@ -5,6 +5,7 @@ import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.loop.FatalErrors;
+import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.raft.core.Prefetched;
 import io.netty.util.IllegalReferenceCountException;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class CurrentStateMachine {
   private final String name;
   private final Supplier<StateMachine> factory;
   private final StateSource saved;
-  private final Supplier<Executor> closers;
+  private final WorkerPools pools;
 
   @Prefetched private volatile StateMachineRef ref;
 
@@ -37,14 +38,14 @@ final class CurrentStateMachine {
 
   /**
    * @param name of the group, for messages
-   * @param closers returns what closes one state machine
+   * @param pools close the state machines
    */
   CurrentStateMachine(
-      String name, Supplier<StateMachine> factory, StateSource saved, Supplier<Executor> closers) {
+      String name, Supplier<StateMachine> factory, StateSource saved, WorkerPools pools) {
     this.name = name;
     this.factory = factory;
     this.saved = saved;
-    this.closers = closers;
+    this.pools = pools;
     create();
   }
 
@@ -54,7 +55,8 @@ final class CurrentStateMachine {
         machine instanceof OnDiskStateMachine onDisk
             ? Optional.of(new DiskState(onDisk, saved.directory()))
             : Optional.empty();
-    Executor closer = closers.get();
+    // A database syncs when it is closed. A node that stops waits for the state's directory.
+    Executor closer = disk.isPresent() ? pools.stateSyncs() : pools.closers().get();
     ref = new StateMachineRef(machine, disk, ended -> closer.execute(() -> close(ended)));
   }
 

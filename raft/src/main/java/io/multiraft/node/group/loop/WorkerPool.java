@@ -59,7 +59,12 @@ final class WorkerPool implements Executor, AutoCloseable {
     this.maxReplacements = maxReplacements;
     this.stuckNanos = stuckNanos;
     this.onFatal = onFatal;
-    for (int i = 0; i < threads; i++) {
+    growTo(threads);
+  }
+
+  /** Starts threads until there are so many, besides stuck ones that were replaced. */
+  synchronized void growTo(int threads) {
+    while (workers.size() < threads && !closed) {
       startWorker();
     }
   }

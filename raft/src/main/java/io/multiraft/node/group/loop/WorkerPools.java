@@ -11,14 +11,16 @@ import java.util.function.Supplier;
  * @param apply runs state machines: many short tasks
  * @param queries runs queries; throws once the node is closed
  * @param longTasks writes, reads and restores snapshots
+ * @param stateSyncs syncs and closes state machines on disk
  * @param logReads reads entries from disk
- * @param closers returns what closes one state machine, see {@link Workers#reserve}
+ * @param closers returns what closes one state machine in memory, see {@link Workers#reserve}
  * @param nanoTime the node's clock
  */
 public record WorkerPools(
     Executor apply,
     Executor queries,
     Executor longTasks,
+    Executor stateSyncs,
     Executor logReads,
     Supplier<Executor> closers,
     LongSupplier nanoTime) {

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Worker threads that apply entries, and others for queries, long tasks and reading the log. Stuck
- * threads are replaced.
+ * Worker threads that apply entries, and others for queries, long tasks, syncs and reading the log.
+ * Stuck threads are replaced.
  */
 public final class WorkerThreads implements Workers {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerThreads.class);
@@ -31,6 +32,8 @@ public final class WorkerThreads implements Workers {
   private final Executor applyInBatches;
   private final WorkerPool queries;
   private final WorkerPool longTasks;
+  private final WorkerPool stateSyncs;
+  private final AtomicInteger pendingSyncs = new AtomicInteger();
   private final WorkerPool logReads;
   private final Consumer<Throwable> onFatal;
 
@@ -58,6 +61,7 @@ public final class WorkerThreads implements Workers {
     this.queries = pool("query", applyThreads + 1, factories); // one is left for other groups
     int longTaskThreads = Math.min(snapshotWriters, MAX_SNAPSHOT_WRITERS) + EXTRA_LONG_TASK_THREADS;
     this.longTasks = pool("snapshots", longTaskThreads, factories);
+    this.stateSyncs = pool("state-sync", 0, factories);
     this.logReads = pool("log-reader", LOG_READ_THREADS, factories);
   }
 
@@ -121,6 +125,21 @@ public final class WorkerThreads implements Workers {
   }
 
   @Override
+  public Executor stateSyncs() {
+    return this::executeSync;
+  }
+
+  /** Threads start when they are needed, since most nodes have no state machine on disk. */
+  private void executeSync(Runnable task) {
+    stateSyncs.growTo(Math.min(MAX_STATE_SYNCS, pendingSyncs.incrementAndGet()));
+    stateSyncs.execute(
+        () -> {
+          task.run();
+          pendingSyncs.decrementAndGet();
+        });
+  }
+
+  @Override
   public Executor logReads() {
     return logReads;
   }
@@ -134,6 +153,7 @@ public final class WorkerThreads implements Workers {
     apply.replaceStuck(nowNanos);
     queries.replaceStuck(nowNanos);
     longTasks.replaceStuck(nowNanos);
+    stateSyncs.replaceStuck(nowNanos);
     logReads.replaceStuck(nowNanos);
   }
 
@@ -152,6 +172,7 @@ public final class WorkerThreads implements Workers {
     apply.close();
     queries.close();
     longTasks.close();
+    stateSyncs.close();
     logReads.close();
   }
 }

@@ -7,12 +7,15 @@ import java.util.concurrent.Executor;
  * implementation; a simulation controls when tasks run.
  */
 public interface Workers extends AutoCloseable {
+  /** So many state machines on disk are synced at a time. They mostly wait for the disk. */
+  int MAX_STATE_SYNCS = 16;
+
   /** Runs state machines: many short tasks. */
   Executor apply();
 
   /**
-   * Like {@link #apply}, for the one later task that closes a state machine. {@link #close} waits a
-   * moment for it.
+   * Like {@link #apply}, for the one later task that closes a state machine in memory. {@link
+   * #close} waits a moment for it.
    */
   Executor reserve();
 
@@ -24,6 +27,9 @@ public interface Workers extends AutoCloseable {
 
   /** Writes, reads and restores snapshots, which may take minutes. */
   Executor longTasks();
+
+  /** Syncs and closes state machines on disk. Their groups apply nothing meanwhile. */
+  Executor stateSyncs();
 
   /** Reads entries from disk for followers and for tails that are rewritten. */
   Executor logReads();

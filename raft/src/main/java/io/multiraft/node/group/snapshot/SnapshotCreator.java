@@ -68,6 +68,9 @@ public final class SnapshotCreator implements SnapshotCallback {
   /** Size of the last snapshot written or restored here, as far as it delays the next one. */
   private long lastSnapshotBytes;
 
+  /** How far the state machine on disk was synced since it was opened or restored. */
+  private long syncedIndex;
+
   private boolean inProgress;
 
   /** Whether the state machine on disk is being synced, without a snapshot. */
@@ -120,6 +123,7 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** The state machine has the durable state, and applies the commands after it anew. */
   public void restored() {
+    syncedIndex = 0;
     bytesSince = 0;
     updateDistance();
     beginIfDue();
@@ -156,7 +160,7 @@ public final class SnapshotCreator implements SnapshotCallback {
    */
   public void compact(long lastIndex) {
     compactor.require(lastIndex);
-    long savedIndex = replacing ? 0 : saved.intactSnapshotIndex();
+    long savedIndex = replacing ? 0 : recoverableIndex();
     compactRequired(savedIndex); // also if another snapshot fails, as on a full disk
     if (savedIndex < lastIndex) {
       beginForLog();
@@ -164,15 +168,19 @@ public final class SnapshotCreator implements SnapshotCallback {
   }
 
   /**
-   * Takes the snapshot that {@link #compact} will need for this entry. Not after a recent failure,
-   * nor of a state machine on disk, which is synced then in any case.
+   * Takes the snapshot or sync that {@link #compact} will need for this entry. Not after a recent
+   * failure.
    */
   public void prepareCompaction(long lastIndex) {
-    if (!applier.isOnDisk()
-        && saved.intactSnapshotIndex() < lastIndex
+    if (recoverableIndex() < lastIndex
         && applier.appliedIndex() >= Math.max(lastIndex, notBeforeIndex)) {
       beginForLog();
     }
+  }
+
+  /** How far the state can be recovered without the log. */
+  private long recoverableIndex() {
+    return Math.max(syncedIndex, saved.intactSnapshotIndex());
   }
 
   /** Thousands of groups are asked, and on a busy event loop a permit is held for long. */
@@ -209,16 +217,17 @@ public final class SnapshotCreator implements SnapshotCallback {
     begin(AsyncSemaphore.SHARES);
   }
 
-  private void begin(int shares) {
+  private void begin(int snapshotShares) {
     if (!inProgress && !stopped) {
       inProgress = true;
       syncing = applier.isOnDisk() && callers.isEmpty() && waitingFollowers.isEmpty() && !replacing;
-      if (syncing) {
-        capture();
-      } else {
-        context.taking().acquire(shares, () -> loop.accept(() -> granted(shares)));
-      }
+      int shares = syncing ? AsyncSemaphore.SHARES : snapshotShares;
+      permits().acquire(shares, () -> loop.accept(() -> granted(shares)));
     }
+  }
+
+  private AsyncSemaphore permits() {
+    return syncing ? context.syncing() : context.taking();
   }
 
   private void granted(int shares) {
@@ -262,7 +271,7 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   private void release() {
     if (heldShares > 0) {
-      context.taking().release(heldShares);
+      permits().release(heldShares);
       heldShares = 0;
     }
   }
@@ -274,6 +283,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       long entries = point.index() - saved.index();
       long bytes = bytesSince;
       bytesSince = 0;
+      syncedIndex = point.index();
       saved.synced(meta(point));
       compactor.compact(meta(point), entries, bytes, saved.lastFileBytes());
       deleteUselessSnapshots();

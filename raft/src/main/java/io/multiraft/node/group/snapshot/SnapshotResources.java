@@ -3,6 +3,7 @@ package io.multiraft.node.group.snapshot;
 import io.multiraft.node.SnapshotConfig;
 import io.multiraft.node.group.loop.AsyncSemaphore;
 import io.multiraft.node.group.loop.WorkerPools;
+import io.multiraft.node.group.loop.Workers;
 import io.multiraft.node.log.snapshot.SnapshotStore;
 import io.multiraft.node.port.shared.PeerConnections;
 
@@ -14,6 +15,7 @@ import io.multiraft.node.port.shared.PeerConnections;
  * @param peers dedicated connections for snapshots
  * @param taking limits the states that are captured and not written yet
  * @param writing limits concurrent writes, behind which transfers and restores would queue
+ * @param syncing limits the state machines on disk that are synced; the others go on applying
  * @param sending limits concurrent transfers to other nodes
  * @param receiving limits concurrent transfers from other nodes
  * @param pools run file operations
@@ -24,6 +26,7 @@ public record SnapshotResources(
     PeerConnections peers,
     AsyncSemaphore taking,
     AsyncSemaphore writing,
+    AsyncSemaphore syncing,
     AsyncSemaphore sending,
     AsyncSemaphore receiving,
     WorkerPools pools) {
@@ -35,6 +38,7 @@ public record SnapshotResources(
         peers,
         new AsyncSemaphore(config.maxTakenAtOnce()),
         new AsyncSemaphore(config.maxTakenAtOnce()),
+        new AsyncSemaphore(Workers.MAX_STATE_SYNCS),
         new AsyncSemaphore(config.maxSentAtOnce()),
         new AsyncSemaphore(config.maxReceivedAtOnce()),
         pools);

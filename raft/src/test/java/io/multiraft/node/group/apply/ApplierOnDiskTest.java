@@ -29,6 +29,7 @@ class ApplierOnDiskTest {
   private static final ClusterConfig CONFIG = ClusterConfig.initial(List.of());
 
   private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private Queue<Runnable> syncTasks = tasks;
   private final List<LogEntry> log = new ArrayList<>();
   private final List<String> events = new ArrayList<>();
   private final StateDirectory directory;
@@ -53,7 +54,13 @@ class ApplierOnDiskTest {
         new ListLog(() -> log),
         new StateHasher(4),
         new WorkerPools(
-            tasks::add, tasks::add, tasks::add, tasks::add, () -> tasks::add, System::nanoTime),
+            tasks::add,
+            tasks::add,
+            tasks::add,
+            task -> syncTasks.add(task),
+            tasks::add,
+            () -> tasks::add,
+            System::nanoTime),
         tasks::add,
         new Outcome());
   }
@@ -98,6 +105,18 @@ class ApplierOnDiskTest {
     assertThat(applier.isBehind()).isTrue();
     settle();
     assertThat(applier.isBehind()).isFalse();
+  }
+
+  /** Removing many groups would else hold up all others. */
+  @Test
+  void isClosedByTheThreadsForSyncs() {
+    commit(applier, "a");
+    syncTasks = new ArrayDeque<>();
+    applier.stop();
+    settle();
+    assertThat(events).doesNotContain("close");
+    syncTasks.remove().run();
+    assertThat(events).endsWith("close");
   }
 
   /** The next one could be told that all is well although data was lost. */

@@ -69,6 +69,7 @@ class ApplierTest {
               poolTasks::add,
               poolTasks::add,
               poolTasks::add,
+              poolTasks::add,
               () -> poolTasks::add,
               () -> nanos += nanosBetweenLooks),
           loopTasks::add,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -15,8 +16,9 @@ import org.junit.jupiter.api.Test;
 class WorkerThreadsTest {
   private static final int SNAPSHOT_WRITERS = 3;
 
+  private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final WorkerThreads workers =
-      new WorkerThreads(1, SNAPSHOT_WRITERS, List.of(), pool -> Thread::new, t -> {});
+      new WorkerThreads(1, SNAPSHOT_WRITERS, List.of(), pool -> this::newThread, t -> {});
   private final CompletableFuture<Void> end = new CompletableFuture<>();
   private final CountDownLatch other = new CountDownLatch(1);
 
@@ -24,6 +26,12 @@ class WorkerThreadsTest {
   void close() {
     end.complete(null);
     workers.close();
+  }
+
+  private Thread newThread(Runnable worker) {
+    Thread thread = new Thread(worker);
+    threads.add(thread);
+    return thread;
   }
 
   private void block(Executor pool, int count) throws InterruptedException {
@@ -65,6 +73,44 @@ class WorkerThreadsTest {
   void entriesAreAppliedWhileAllQueryThreadsAreBusy() throws Exception {
     block(workers.queries(), 2);
     workers.apply().execute(other::countDown);
+    assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void threadsForSyncsStartAsNeededAndEndAtClose() throws Exception {
+    threads.clear();
+    block(workers.stateSyncs(), 2);
+    assertThat(threads).hasSize(2);
+    block(workers.stateSyncs(), Workers.MAX_STATE_SYNCS - 2);
+    workers.stateSyncs().execute(() -> {});
+    assertThat(threads).hasSize(Workers.MAX_STATE_SYNCS);
+
+    close();
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> threads.stream().noneMatch(Thread::isAlive));
+  }
+
+  @Test
+  void syncAfterCloseStartsNoThread() {
+    threads.clear();
+    close();
+    workers.stateSyncs().execute(() -> {});
+    assertThat(threads).isEmpty();
+  }
+
+  @Test
+  void entriesAreAppliedWhileAllSyncThreadsAreBusy() throws Exception {
+    block(workers.stateSyncs(), Workers.MAX_STATE_SYNCS);
+    workers.apply().execute(other::countDown);
+    assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void syncsOfOthersRunDespiteStuckOnes() throws Exception {
+    block(workers.stateSyncs(), Workers.MAX_STATE_SYNCS);
+    workers.stateSyncs().execute(other::countDown);
+    workers.replaceStuck(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
     assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
   }
 

@@ -95,7 +95,14 @@ class NuRaftSnapshotSenderTest {
     DurableSnapshots saved =
         new DurableSnapshots(0, store, log, AppliedPosition.beginning(CONFIG), Optional.of(META));
     WorkerPools pools =
-        new WorkerPools(Runnable::run, Runnable::run, Runnable::run, Runnable::run, null, () -> 0);
+        new WorkerPools(
+            Runnable::run,
+            Runnable::run,
+            Runnable::run,
+            Runnable::run,
+            Runnable::run,
+            null,
+            () -> 0);
     SnapshotResources resources = SnapshotResources.of(SnapshotConfig.DEFAULT, store, null, pools);
     new NuRaftSnapshotSender(new Member(), leader(), loop, saved, objects, resources, null)
         .send(ServerConfig.voter(2, "host:2", ""), META, () -> unreadable++);

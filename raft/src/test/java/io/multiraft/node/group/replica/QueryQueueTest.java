@@ -18,7 +18,8 @@ class QueryQueueTest {
   private long nowNanos;
   private boolean closed;
   private final QueryQueue queue =
-      new QueryQueue(new WorkerPools(null, this::execute, null, null, null, () -> nowNanos), 2);
+      new QueryQueue(
+          new WorkerPools(null, this::execute, null, null, null, null, () -> nowNanos), 2);
 
   private void execute(Runnable task) {
     if (closed) {

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotCreatorTest {
   private static final AppliedPosition BEGINNING =
@@ -53,6 +54,8 @@ class SnapshotCreatorTest {
   private final List<LogEntry> entries = new ArrayList<>();
   private final AsyncSemaphore permits = new AsyncSemaphore(1);
   private final AsyncSemaphore writers = new AsyncSemaphore(1);
+  private final AsyncSemaphore syncPermits = new AsyncSemaphore(1);
+  private int syncTasks;
   private boolean throwsOnce;
   private long nowNanos;
   private long keptFromIndex;
@@ -77,6 +80,10 @@ class SnapshotCreatorTest {
             poolTasks::add,
             poolTasks::add,
             poolTasks::add,
+            task -> {
+              syncTasks++;
+              poolTasks.add(task);
+            },
             poolTasks::add,
             () -> poolTasks::add,
             () -> nowNanos);
@@ -99,7 +106,8 @@ class SnapshotCreatorTest {
             applier,
             saved,
             laggingFollowers,
-            new SnapshotResources(CONFIG, store, null, permits, writers, null, null, pools),
+            new SnapshotResources(
+                CONFIG, store, null, permits, writers, syncPermits, null, null, pools),
             loopTasks::add,
             () -> {});
   }
@@ -412,15 +420,86 @@ class SnapshotCreatorTest {
   }
 
   @Test
-  void stateMachineOnDiskIsNotSyncedEarly() throws IOException {
+  void earlySyncSavesThoseAtTheBound() throws IOException {
     start(MachineOnDisk::new);
     commit(5);
     settle();
-
     creator.prepareCompaction(3);
     settle();
+    assertThat(saved.index()).isEqualTo(5);
+    assertThat(keptFromIndex).isEqualTo(1);
 
+    commit(5);
+    settle();
+    creator.prepareCompaction(5);
+    creator.compact(5);
+    settle();
+    assertThat(keptFromIndex).isEqualTo(6);
+    assertThat(syncTasks).isOne();
+
+    creator.compact(7);
+    assertThat(keptFromIndex).as("before the next sync").isEqualTo(6);
+    settle();
+    assertThat(keptFromIndex).isEqualTo(8);
+    assertThat(syncTasks).isEqualTo(2);
+  }
+
+  /** A new state machine may have had to build its state anew. */
+  @Test
+  void syncBeforeRestoreDoesNotReleaseTheLog() throws IOException {
+    start(MachineOnDisk::new);
+    commit(5);
+    settle();
+    creator.prepareCompaction(5);
+    settle();
+    creator.restored();
+    commit(1);
+    settle();
+
+    creator.compact(5);
+    assertThat(keptFromIndex).isEqualTo(1);
+    settle();
+    assertThat(keptFromIndex).isEqualTo(6);
+  }
+
+  @Test
+  void appliesEntriesWhileItWaitsForTheSyncsOfOthers() throws IOException {
+    start(MachineOnDisk::new);
+    commit(5);
+    settle();
+    assertThat(syncPermits.tryAcquire(1)).isTrue();
+    creator.compact(5);
+    commit(5);
+    settle();
+    assertThat(applier.appliedIndex()).isEqualTo(10);
     assertThat(saved.index()).isZero();
+
+    syncPermits.release(1);
+    settle();
+    assertThat(saved.index()).isEqualTo(10);
+    assertThat(syncPermits.tryAcquire()).isTrue();
+    assertThat(countFreeShares()).as("of snapshots").isEqualTo(AsyncSemaphore.SHARES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void syncThatHangsReleasesItsPermitOnce(boolean stops) throws IOException {
+    start(MachineOnDisk::new);
+    commit(5);
+    settle();
+    creator.compact(5);
+    turnLoop();
+    assertThat(syncPermits.tryAcquire()).isFalse();
+
+    if (stops) {
+      creator.stop();
+      applier.stop();
+    } else {
+      creator.expire(WorkerPools.STUCK_NANOS + 1);
+    }
+    assertThat(syncPermits.tryAcquire()).isTrue();
+    settle();
+    assertThat(syncPermits.tryAcquire()).isFalse();
   }
 
   @Test
