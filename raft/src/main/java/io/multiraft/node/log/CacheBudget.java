@@ -14,6 +14,9 @@ final class CacheBudget {
   /** The size of {@link #caches}, which would count its elements at each call. */
   private final AtomicInteger cacheCount = new AtomicInteger();
 
+  /** How many more calls of {@link #enforce} visit only the caller's cache. */
+  private final AtomicInteger skippedSearches = new AtomicInteger();
+
   CacheBudget(long maxBytes) {
     this.maxBytes = maxBytes;
   }
@@ -44,11 +47,25 @@ final class CacheBudget {
   /**
    * Evicts until the caches are within the limit, or until two rounds over them found nothing more
    * to evict. The caller must not hold the lock of a cache: two callers could deadlock.
+   *
+   * @param synced has entries that have just become durable
    */
-  void enforce() {
+  void enforce(EntryCache synced) {
     if (bytes.get() <= maxBytes) {
-      return;
+      if (skippedSearches.get() != 0) {
+        skippedSearches.set(0);
+      }
+    } else if (skippedSearches.get() > 0) {
+      skippedSearches.decrementAndGet();
+      synced.evictDurable();
+    } else {
+      evictFromAll();
+      // The rest waits for the disk. Each append of that backlog would search all caches in vain.
+      skippedSearches.set(bytes.get() > maxBytes ? cacheCount.get() : 0);
     }
+  }
+
+  private void evictFromAll() {
     int visits = 2 * cacheCount.get();
     while (visits-- > 0 && bytes.get() > maxBytes) {
       EntryCache cache = caches.poll();

@@ -121,7 +121,7 @@ final class EntryCache {
       lastDurableIndex = Math.max(lastDurableIndex, index);
       evictDownTo(maxBytes, lastDurableIndex);
     }
-    budget.enforce();
+    budget.enforce(this);
   }
 
   /** Evicts the durable entries that are applied, except a few that followers lack. */
@@ -134,9 +134,13 @@ final class EntryCache {
   /** Evicts all durable entries, unless the cache was read since the last call. */
   synchronized void evictUnlessRecentlyUsed() {
     if (!recentlyUsed) {
-      evictDownTo(0, lastDurableIndex);
+      evictDurable();
     }
     recentlyUsed = false;
+  }
+
+  synchronized void evictDurable() {
+    evictDownTo(0, lastDurableIndex);
   }
 
   synchronized void close() {

@@ -3,7 +3,9 @@ package io.multiraft.node.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.raft.LogEntry;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +75,25 @@ class EntryCacheTest {
       assertThat(cache.get(5, 99, Long.MAX_VALUE)).isEmpty();
       assertThat(cache.get(71, 99, Long.MAX_VALUE)).isEmpty();
     }
+  }
+
+  /** As on a follower whose disk has stalled, where thousands of appends become durable at once. */
+  @Test
+  void backlogBeyondTheLimitIsNotSearchedForEachAppend() {
+    List<EntryCache> caches = IntStream.range(0, 50).mapToObj(i -> cache()).toList();
+    caches.forEach(cache -> cache.append(1, NodeLogTest.entries(1, 1, 1, 100_000)));
+    caches.get(0).markDurable(1);
+
+    synchronized (caches.get(0)) { // a search would wait for it
+      Runnable sync = () -> caches.subList(1, 50).forEach(cache -> cache.markDurable(1));
+      assertThat(CompletableFuture.runAsync(sync)).succeedsWithin(Duration.ofMinutes(1));
+    }
+    assertThat(budget.bytes()).isBetween(NODE_BYTES / 2L, (long) NODE_BYTES);
+
+    EntryCache busy = cache();
+    busy.append(1, NodeLogTest.entries(1, 1, 1, 100_000));
+    busy.markDurable(1);
+    assertThat(has(busy, 1)).as("idle groups make room again").isTrue();
   }
 
   @Test
