@@ -74,6 +74,11 @@ final class SimulatedWorkers implements Workers {
   }
 
   @Override
+  public Executor stateLifecycle() {
+    return longTasks();
+  }
+
+  @Override
   public Executor logReads() {
     return longTasks();
   }

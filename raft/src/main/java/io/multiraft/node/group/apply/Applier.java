@@ -279,7 +279,7 @@ public final class Applier {
   private void open(DiskState disk) {
     attemptingIndex = 1;
     run(
-        disk.afterPredecessor(pools.longTasks()),
+        disk.afterPredecessor(pools.stateLifecycle()),
         disk::open,
         index -> {
           if (!recovery.opened(index)) {

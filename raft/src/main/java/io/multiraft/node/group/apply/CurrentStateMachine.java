@@ -55,8 +55,8 @@ final class CurrentStateMachine {
         machine instanceof OnDiskStateMachine onDisk
             ? Optional.of(new DiskState(onDisk, saved.directory()))
             : Optional.empty();
-    // A database syncs when it is closed. A node that stops waits for the state's directory.
-    Executor closer = disk.isPresent() ? pools.stateSyncs() : pools.closers().get();
+    // A state on disk needs no reservation: a node that stops waits for its directory.
+    Executor closer = disk.isPresent() ? pools.stateLifecycle() : pools.closers().get();
     ref = new StateMachineRef(machine, disk, ended -> closer.execute(() -> close(ended)));
   }
 

@@ -72,13 +72,17 @@ public final class AsyncSemaphore {
     granted.run();
   }
 
-  /** Removes a task if it still waits. */
-  public void cancel(Runnable granted) {
+  /** Removes a task; returns false if it no longer waits. */
+  public boolean cancel(Runnable granted) {
+    boolean removed = false;
     synchronized (this) {
-      waiting.values().forEach(tasks -> tasks.removeIf(task -> task.granted().equals(granted)));
+      for (Queue<Task> tasks : waiting.values()) {
+        removed |= tasks.removeIf(task -> task.granted().equals(granted));
+      }
       waiting.values().removeIf(Queue::isEmpty);
     }
     release(0); // smaller tasks behind it may fit
+    return removed;
   }
 
   /** Returns a permit, or passes it to the next waiting tasks. */

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +64,7 @@ final class WorkerPool implements Executor, AutoCloseable {
   }
 
   /** Starts threads until there are so many, besides stuck ones that were replaced. */
-  synchronized void growTo(int threads) {
+  private synchronized void growTo(int threads) {
     while (workers.size() < threads && !closed) {
       startWorker();
     }
@@ -79,6 +80,21 @@ final class WorkerPool implements Executor, AutoCloseable {
   public void execute(Runnable task) {
     tasks.add(task);
     available.release();
+  }
+
+  /**
+   * Returns an executor for this pool that starts up to so many threads, as its tasks need them.
+   */
+  Executor growingTo(int maxThreads) {
+    AtomicInteger pending = new AtomicInteger();
+    return task -> {
+      growTo(Math.min(maxThreads, pending.incrementAndGet()));
+      execute(
+          () -> {
+            task.run();
+            pending.decrementAndGet();
+          });
+    };
   }
 
   /** Wakes workers only once all tasks are queued. */

@@ -11,7 +11,8 @@ import java.util.function.Supplier;
  * @param apply runs state machines: many short tasks
  * @param queries runs queries; throws once the node is closed
  * @param longTasks writes, reads and restores snapshots
- * @param stateSyncs syncs and closes state machines on disk
+ * @param stateSyncs syncs state machines on disk
+ * @param stateLifecycle opens and closes them
  * @param logReads reads entries from disk
  * @param closers returns what closes one state machine in memory, see {@link Workers#reserve}
  * @param nanoTime the node's clock
@@ -21,6 +22,7 @@ public record WorkerPools(
     Executor queries,
     Executor longTasks,
     Executor stateSyncs,
+    Executor stateLifecycle,
     Executor logReads,
     Supplier<Executor> closers,
     LongSupplier nanoTime) {

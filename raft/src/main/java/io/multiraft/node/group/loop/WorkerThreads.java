@@ -3,19 +3,19 @@ package io.multiraft.node.group.loop;
 import io.multiraft.node.RaftException;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Worker threads that apply entries, and others for queries, long tasks, syncs and reading the log.
- * Stuck threads are replaced.
+ * Worker threads that apply entries, and others for queries, long tasks, states on disk and reading
+ * the log. Stuck threads are replaced.
  */
 public final class WorkerThreads implements Workers {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerThreads.class);
@@ -28,12 +28,13 @@ public final class WorkerThreads implements Workers {
   private static final Duration RESERVED_TASKS_WAIT = Duration.ofSeconds(1);
   private static final int LOG_READ_THREADS = 2;
 
+  private final List<WorkerPool> pools = new ArrayList<>();
   private final WorkerPool apply;
   private final Executor applyInBatches;
   private final WorkerPool queries;
   private final WorkerPool longTasks;
-  private final WorkerPool stateSyncs;
-  private final AtomicInteger pendingSyncs = new AtomicInteger();
+  private final Executor stateSyncs;
+  private final Executor stateLifecycle;
   private final WorkerPool logReads;
   private final Consumer<Throwable> onFatal;
 
@@ -61,13 +62,23 @@ public final class WorkerThreads implements Workers {
     this.queries = pool("query", applyThreads + 1, factories); // one is left for other groups
     int longTaskThreads = Math.min(snapshotWriters, MAX_SNAPSHOT_WRITERS) + EXTRA_LONG_TASK_THREADS;
     this.longTasks = pool("snapshots", longTaskThreads, factories);
-    this.stateSyncs = pool("state-sync", 0, factories);
+    // most nodes have no state machine on disk
+    this.stateSyncs = pool("state-sync", 0, factories).growingTo(STATE_THREADS);
+    this.stateLifecycle = pool("state-lifecycle", 0, factories).growingTo(STATE_THREADS);
     this.logReads = pool("log-reader", LOG_READ_THREADS, factories);
   }
 
   private WorkerPool pool(String name, int threads, Function<String, ThreadFactory> factories) {
-    return new WorkerPool(
-        name, factories.apply(name), threads, MAX_STUCK_WORKERS, WorkerPools.STUCK_NANOS, onFatal);
+    WorkerPool pool =
+        new WorkerPool(
+            name,
+            factories.apply(name),
+            threads,
+            MAX_STUCK_WORKERS,
+            WorkerPools.STUCK_NANOS,
+            onFatal);
+    pools.add(pool);
+    return pool;
   }
 
   @Override
@@ -126,17 +137,12 @@ public final class WorkerThreads implements Workers {
 
   @Override
   public Executor stateSyncs() {
-    return this::executeSync;
+    return stateSyncs;
   }
 
-  /** Threads start when they are needed, since most nodes have no state machine on disk. */
-  private void executeSync(Runnable task) {
-    stateSyncs.growTo(Math.min(MAX_STATE_SYNCS, pendingSyncs.incrementAndGet()));
-    stateSyncs.execute(
-        () -> {
-          task.run();
-          pendingSyncs.decrementAndGet();
-        });
+  @Override
+  public Executor stateLifecycle() {
+    return stateLifecycle;
   }
 
   @Override
@@ -150,11 +156,7 @@ public final class WorkerThreads implements Workers {
   }
 
   void replaceStuck(long nowNanos) {
-    apply.replaceStuck(nowNanos);
-    queries.replaceStuck(nowNanos);
-    longTasks.replaceStuck(nowNanos);
-    stateSyncs.replaceStuck(nowNanos);
-    logReads.replaceStuck(nowNanos);
+    pools.forEach(pool -> pool.replaceStuck(nowNanos));
   }
 
   @Override
@@ -169,10 +171,6 @@ public final class WorkerThreads implements Workers {
 
   void close(Duration wait) {
     awaitReserved(wait);
-    apply.close();
-    queries.close();
-    longTasks.close();
-    stateSyncs.close();
-    logReads.close();
+    pools.forEach(WorkerPool::close);
   }
 }

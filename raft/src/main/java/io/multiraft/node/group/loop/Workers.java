@@ -7,8 +7,8 @@ import java.util.concurrent.Executor;
  * implementation; a simulation controls when tasks run.
  */
 public interface Workers extends AutoCloseable {
-  /** So many state machines on disk are synced at a time. They mostly wait for the disk. */
-  int MAX_STATE_SYNCS = 16;
+  /** For syncs, and as many for opening and closing. They mostly wait for the disk. */
+  int STATE_THREADS = 16;
 
   /** Runs state machines: many short tasks. */
   Executor apply();
@@ -28,8 +28,11 @@ public interface Workers extends AutoCloseable {
   /** Writes, reads and restores snapshots, which may take minutes. */
   Executor longTasks();
 
-  /** Syncs and closes state machines on disk. Their groups apply nothing meanwhile. */
+  /** Syncs state machines on disk. Their groups apply nothing meanwhile. */
   Executor stateSyncs();
+
+  /** Opens and closes state machines on disk, of which thousands may come at once. */
+  Executor stateLifecycle();
 
   /** Reads entries from disk for followers and for tails that are rewritten. */
   Executor logReads();

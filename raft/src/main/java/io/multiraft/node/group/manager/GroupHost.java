@@ -164,6 +164,7 @@ public final class GroupHost implements AutoCloseable {
             workers.queries(),
             workers.longTasks(),
             workers.stateSyncs(),
+            workers.stateLifecycle(),
             workers.logReads(),
             workers::reserve,
             clock);
@@ -221,12 +222,10 @@ public final class GroupHost implements AutoCloseable {
   @Override
   public void close() {
     try {
-      manager.stop().get(5, TimeUnit.SECONDS);
+      stopGroups();
       if (!snapshots.awaitStatesClosed(STATES_CLOSED_NANOS)) {
         LOG.warn("Timed out closing state machines that keep their state on disk");
       }
-    } catch (ExecutionException | TimeoutException e) {
-      LOG.warn("Timed out stopping groups; shutting down", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -240,5 +239,13 @@ public final class GroupHost implements AutoCloseable {
     watchdog.cancel(false);
     events.leaderChanges().logSummary();
     workers.close();
+  }
+
+  private void stopGroups() throws InterruptedException {
+    try {
+      manager.stop().get(5, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("Timed out stopping groups; shutting down", e);
+    }
   }
 }

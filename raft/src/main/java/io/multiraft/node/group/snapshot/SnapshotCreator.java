@@ -39,6 +39,14 @@ public final class SnapshotCreator implements SnapshotCallback {
   /** A snapshot that the log asks for takes a share of a permit for each so many bytes. */
   private static final int SHARE_BYTES = 512 << 10;
 
+  /**
+   * Of a sync that the log asks for. More groups then wait for a thread, but the log keeps its
+   * bound.
+   */
+  private static final int LOG_SYNC_SHARES = AsyncSemaphore.SHARES / 8;
+
+  private record QueuedSync(int shares, Runnable granted) {}
+
   /** A caller that waits for a snapshot with at least everything applied when it called. */
   private record Caller(CompletableFuture<Long> done, long atLeastIndex) {
     void fail(Reason reason, String why) {
@@ -75,6 +83,9 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** Whether the state machine on disk is being synced, without a snapshot. */
   private boolean syncing;
+
+  /** Null unless a sync waits for its permit. */
+  private QueuedSync queuedSync;
 
   /** Whether the state machine is capturing its state, and since when. */
   private boolean awaitingState;
@@ -186,12 +197,13 @@ public final class SnapshotCreator implements SnapshotCallback {
   /** Thousands of groups are asked, and on a busy event loop a permit is held for long. */
   private void beginForLog() {
     long expectedBytes = saved.lastFileBytes() + bytesSince;
-    begin((int) Math.min(AsyncSemaphore.SHARES, 1 + expectedBytes / SHARE_BYTES));
+    begin((int) Math.min(AsyncSemaphore.SHARES, 1 + expectedBytes / SHARE_BYTES), LOG_SYNC_SHARES);
   }
 
   private void compactRequired(long durableIndex) {
     long lastIndex = Math.min(durableIndex, applier.appliedIndex());
     saved.newestMeta().ifPresent(meta -> compactor.compactRequired(meta, lastIndex));
+    deleteUselessSnapshots();
   }
 
   /** Takes a snapshot for a follower, after which the log continues. */
@@ -214,15 +226,23 @@ public final class SnapshotCreator implements SnapshotCallback {
   }
 
   private void begin() {
-    begin(AsyncSemaphore.SHARES);
+    begin(AsyncSemaphore.SHARES, AsyncSemaphore.SHARES);
   }
 
-  private void begin(int snapshotShares) {
+  private void begin(int snapshotShares, int syncShares) {
+    boolean onlySync =
+        applier.isOnDisk() && callers.isEmpty() && waitingFollowers.isEmpty() && !replacing;
+    if (queuedSync != null && (!onlySync || syncShares < queuedSync.shares())) {
+      inProgress = !context.syncing().cancel(queuedSync.granted()); // thousands may be ahead of it
+      queuedSync = null;
+    }
     if (!inProgress && !stopped) {
       inProgress = true;
-      syncing = applier.isOnDisk() && callers.isEmpty() && waitingFollowers.isEmpty() && !replacing;
-      int shares = syncing ? AsyncSemaphore.SHARES : snapshotShares;
-      permits().acquire(shares, () -> loop.accept(() -> granted(shares)));
+      syncing = onlySync;
+      int shares = syncing ? syncShares : snapshotShares;
+      Runnable granted = () -> loop.accept(() -> granted(shares));
+      queuedSync = syncing ? new QueuedSync(shares, granted) : null;
+      permits().acquire(shares, granted);
     }
   }
 
@@ -231,6 +251,7 @@ public final class SnapshotCreator implements SnapshotCallback {
   }
 
   private void granted(int shares) {
+    queuedSync = null;
     heldShares = shares;
     if (stopped) {
       release();
@@ -294,7 +315,7 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** A state machine on disk needs none to start from. */
   private void deleteUselessSnapshots() {
-    if (saved.hasUseless()) {
+    if (applier.isOnDisk() && saved.hasUseless()) {
       long index = group.log().firstIndex() - 1;
       context.pools().longTasks().execute(() -> deleteBefore(index));
     }

@@ -38,7 +38,7 @@ public record SnapshotResources(
         peers,
         new AsyncSemaphore(config.maxTakenAtOnce()),
         new AsyncSemaphore(config.maxTakenAtOnce()),
-        new AsyncSemaphore(Workers.MAX_STATE_SYNCS),
+        new AsyncSemaphore(Workers.STATE_THREADS),
         new AsyncSemaphore(config.maxSentAtOnce()),
         new AsyncSemaphore(config.maxReceivedAtOnce()),
         pools);

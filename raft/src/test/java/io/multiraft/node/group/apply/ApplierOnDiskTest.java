@@ -29,7 +29,7 @@ class ApplierOnDiskTest {
   private static final ClusterConfig CONFIG = ClusterConfig.initial(List.of());
 
   private final Queue<Runnable> tasks = new ArrayDeque<>();
-  private Queue<Runnable> syncTasks = tasks;
+  private Queue<Runnable> lifecycleTasks = tasks;
   private final List<LogEntry> log = new ArrayList<>();
   private final List<String> events = new ArrayList<>();
   private final StateDirectory directory;
@@ -57,7 +57,8 @@ class ApplierOnDiskTest {
             tasks::add,
             tasks::add,
             tasks::add,
-            task -> syncTasks.add(task),
+            tasks::add,
+            task -> lifecycleTasks.add(task),
             tasks::add,
             () -> tasks::add,
             System::nanoTime),
@@ -107,15 +108,19 @@ class ApplierOnDiskTest {
     assertThat(applier.isBehind()).isFalse();
   }
 
-  /** Removing many groups would else hold up all others. */
+  /** Starting or removing many groups would else hold up all others. */
   @Test
-  void isClosedByTheThreadsForSyncs() {
+  void isOpenedAndClosedBySeparateThreads() {
+    lifecycleTasks = new ArrayDeque<>();
     commit(applier, "a");
-    syncTasks = new ArrayDeque<>();
+    assertThat(events).isEmpty();
+    lifecycleTasks.remove().run();
+    settle();
+
     applier.stop();
     settle();
-    assertThat(events).doesNotContain("close");
-    syncTasks.remove().run();
+    assertThat(events).endsWith("applied 1");
+    lifecycleTasks.remove().run();
     assertThat(events).endsWith("close");
   }
 

@@ -70,6 +70,7 @@ class ApplierTest {
               poolTasks::add,
               poolTasks::add,
               poolTasks::add,
+              poolTasks::add,
               () -> poolTasks::add,
               () -> nanos += nanosBetweenLooks),
           loopTasks::add,

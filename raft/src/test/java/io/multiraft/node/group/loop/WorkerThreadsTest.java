@@ -81,9 +81,9 @@ class WorkerThreadsTest {
     threads.clear();
     block(workers.stateSyncs(), 2);
     assertThat(threads).hasSize(2);
-    block(workers.stateSyncs(), Workers.MAX_STATE_SYNCS - 2);
+    block(workers.stateSyncs(), Workers.STATE_THREADS - 2);
     workers.stateSyncs().execute(() -> {});
-    assertThat(threads).hasSize(Workers.MAX_STATE_SYNCS);
+    assertThat(threads).hasSize(Workers.STATE_THREADS);
 
     close();
     Awaitility.await()
@@ -100,15 +100,16 @@ class WorkerThreadsTest {
   }
 
   @Test
-  void entriesAreAppliedWhileAllSyncThreadsAreBusy() throws Exception {
-    block(workers.stateSyncs(), Workers.MAX_STATE_SYNCS);
+  void entriesAreAppliedWhileAllStateThreadsAreBusy() throws Exception {
+    block(workers.stateLifecycle(), Workers.STATE_THREADS);
+    block(workers.stateSyncs(), Workers.STATE_THREADS);
     workers.apply().execute(other::countDown);
     assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test
   void syncsOfOthersRunDespiteStuckOnes() throws Exception {
-    block(workers.stateSyncs(), Workers.MAX_STATE_SYNCS);
+    block(workers.stateSyncs(), Workers.STATE_THREADS);
     workers.stateSyncs().execute(other::countDown);
     workers.replaceStuck(System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
     assertThat(other.await(60, TimeUnit.SECONDS)).isTrue();

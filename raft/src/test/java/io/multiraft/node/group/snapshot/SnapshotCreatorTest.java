@@ -59,6 +59,7 @@ class SnapshotCreatorTest {
   private boolean throwsOnce;
   private long nowNanos;
   private long keptFromIndex;
+  private boolean reportsCompaction;
   private final LaggingFollowers laggingFollowers =
       new LaggingFollowers(() -> List.of(new PeerStatus(2, 0, 1, 0)), 1);
 
@@ -84,6 +85,7 @@ class SnapshotCreatorTest {
               syncTasks++;
               poolTasks.add(task);
             },
+            poolTasks::add,
             poolTasks::add,
             () -> poolTasks::add,
             () -> nowNanos);
@@ -144,6 +146,9 @@ class SnapshotCreatorTest {
         (proxy, method, arguments) -> {
           if (method.getName().equals("compact")) {
             keptFromIndex = (long) arguments[0];
+          }
+          if (reportsCompaction && method.getName().equals("firstIndex")) {
+            return keptFromIndex;
           }
           if (method.getDeclaringClass() == MemberLog.class) {
             return null;
@@ -467,18 +472,72 @@ class SnapshotCreatorTest {
     start(MachineOnDisk::new);
     commit(5);
     settle();
-    assertThat(syncPermits.tryAcquire(1)).isTrue();
+    assertThat(syncPermits.tryAcquire()).isTrue();
     creator.compact(5);
     commit(5);
     settle();
     assertThat(applier.appliedIndex()).isEqualTo(10);
     assertThat(saved.index()).isZero();
 
-    syncPermits.release(1);
+    syncPermits.release();
     settle();
     assertThat(saved.index()).isEqualTo(10);
     assertThat(syncPermits.tryAcquire()).isTrue();
     assertThat(countFreeShares()).as("of snapshots").isEqualTo(AsyncSemaphore.SHARES);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void snapshotDoesNotWaitForTheSyncsOfOthers(boolean justGranted) throws IOException {
+    start(MachineOnDisk::new);
+    assertThat(syncPermits.tryAcquire()).isTrue();
+    commit(100);
+    settle();
+    if (justGranted) {
+      syncPermits.release();
+    }
+
+    CompletableFuture<Long> taken = request();
+    settle();
+
+    assertThat(taken).isCompletedWithValue(100L);
+    assertThat(syncPermits.tryAcquire()).isEqualTo(justGranted);
+    assertThat(countFreeShares()).isEqualTo(AsyncSemaphore.SHARES);
+  }
+
+  @Test
+  void waitingSyncNeedsFewerSharesOnceTheLogAsksForIt() throws IOException {
+    start(MachineOnDisk::new);
+    assertThat(syncPermits.tryAcquire(1)).isTrue();
+    commit(100);
+    settle();
+    assertThat(saved.index()).isZero();
+
+    creator.compact(50);
+    settle();
+
+    assertThat(saved.index()).isEqualTo(100);
+    syncPermits.release(1);
+    assertThat(syncPermits.tryAcquire()).isTrue();
+  }
+
+  @Test
+  void compactionAfterEarlySyncDeletesOlderSnapshot() throws IOException {
+    start(MachineOnDisk::new);
+    commit(5);
+    settle();
+    request();
+    settle();
+    commit(5);
+    settle();
+    creator.prepareCompaction(8);
+    settle();
+    assertThat(files.filesIn(Path.of("/data/snapshots"))).hasSize(1);
+
+    reportsCompaction = true;
+    creator.compact(8);
+    settle();
+    assertThat(files.filesIn(Path.of("/data/snapshots"))).isEmpty();
   }
 
   @ParameterizedTest
