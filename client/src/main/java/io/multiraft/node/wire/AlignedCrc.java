@@ -5,12 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
- * The CRC-32 of two short pieces. On x86 without AVX-512, the JDK is fast only for aligned blocks
+ * The CRC-32 of two short pieces. On some x86 processors, the JDK is fast only for aligned blocks
  * of 16 bytes, and the bytes around them are most of the time for a small frame. So the pieces are
  * copied to the end of such blocks, after a padding that does not change the result.
  */
 final class AlignedCrc {
-  /** Of both pieces together. Copying more would cost what it saves. */
+  /** Of both pieces together. The saving is fixed, while the copy costs more with each byte. */
   static final int MAX_BYTES = 1_024;
 
   private static final int BLOCK_BYTES = 16;

@@ -40,8 +40,8 @@ public final class SnapshotCreator implements SnapshotCallback {
   private static final int SHARE_BYTES = 512 << 10;
 
   /**
-   * Of a sync that the log asks for. More groups then wait for a thread, but the log keeps its
-   * bound.
+   * Shares of a permit for a sync that the log asks for. More groups then pause at once, which
+   * helps the log keep its bound.
    */
   private static final int LOG_SYNC_SHARES = AsyncSemaphore.SHARES / 8;
 

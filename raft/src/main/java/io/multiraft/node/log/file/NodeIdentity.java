@@ -88,7 +88,7 @@ public final class NodeIdentity implements AutoCloseable {
     try {
       Path file = directory.resolve(FILE_NAME);
       NodeIdentity next;
-      if (files.exists(directory.resolve(FILE_NAME))) {
+      if (files.exists(file)) {
         NodeIdentity last = read(files, file, lock);
         if (last.nodeId != nodeId) {
           throw new NodeIdentityException(

@@ -1,6 +1,7 @@
 package io.multiraft.node.log.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,5 +47,16 @@ class NioFileLayerTest {
     } finally {
       threads.shutdownNow();
     }
+  }
+
+  /** A node that took an unreadable identity for a missing one would create a new one. */
+  @Test
+  void existsReportsErrors() throws Exception {
+    FileLayer files = new NioFileLayer();
+    Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+
+    assertThat(files.exists(loop)).isTrue();
+    assertThat(files.exists(directory.resolve("missing/identity"))).isFalse();
+    assertThatIOException().isThrownBy(() -> files.exists(loop.resolve("identity")));
   }
 }
