@@ -116,6 +116,7 @@ public final class DurableSnapshots implements StateSource {
 
   /** Adds a durable snapshot. */
   public void add(SnapshotMeta meta) {
+    damagedIndices.remove(meta.index()); // it has replaced that file
     if (meta.index() >= index()) {
       setNewest(meta);
     }

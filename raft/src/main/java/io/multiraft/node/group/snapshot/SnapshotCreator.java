@@ -144,7 +144,9 @@ public final class SnapshotCreator implements SnapshotCallback {
   private void beginIfDue() {
     long index = applier.appliedIndex();
     boolean awaited =
-        !callers.isEmpty() && callers.stream().anyMatch(caller -> caller.atLeastIndex() <= index);
+        !callers.isEmpty()
+            && index >= saved.index()
+            && callers.stream().anyMatch(caller -> caller.atLeastIndex() <= index);
     boolean far =
         SnapshotDistance.isReached(
             context.config(), index - saved.index(), bytesSince, lastSnapshotBytes);
@@ -160,7 +162,7 @@ public final class SnapshotCreator implements SnapshotCallback {
     if (stopped) {
       done.completeExceptionally(new RaftException(Reason.STOPPED, group + " has stopped"));
     } else {
-      callers.add(new Caller(done, applier.appliedIndex()));
+      callers.add(new Caller(done, Math.max(applier.appliedIndex(), saved.index())));
       begin();
     }
   }
@@ -171,7 +173,7 @@ public final class SnapshotCreator implements SnapshotCallback {
    */
   public void compact(long lastIndex) {
     compactor.require(lastIndex);
-    long savedIndex = replacing ? 0 : recoverableIndex();
+    long savedIndex = recoverableIndex();
     compactRequired(savedIndex); // also if another snapshot fails, as on a full disk
     if (savedIndex < lastIndex) {
       beginForLog();
@@ -191,7 +193,11 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** How far the state can be recovered without the log. */
   private long recoverableIndex() {
-    return Math.max(syncedIndex, saved.intactSnapshotIndex());
+    return Math.max(syncedIndex, intactSnapshotIndex());
+  }
+
+  private long intactSnapshotIndex() {
+    return replacing ? 0 : saved.intactSnapshotIndex();
   }
 
   /** Thousands of groups are asked, and on a busy event loop a permit is held for long. */
@@ -218,11 +224,12 @@ public final class SnapshotCreator implements SnapshotCallback {
     begin();
   }
 
+  /**
+   * Whether the state at this index is worth saving. One that is rebuilt after a loss is not, until
+   * it has reached the lost one: the log records no earlier state.
+   */
   private boolean isNewer(long index) {
-    return syncing
-        ? index > saved.index()
-        : index > saved.snapshotIndex()
-            || (replacing && index == saved.snapshotIndex() && index > 0);
+    return index >= saved.index() && index > (syncing ? recoverableIndex() : intactSnapshotIndex());
   }
 
   private void begin() {
@@ -272,7 +279,7 @@ public final class SnapshotCreator implements SnapshotCallback {
         applier.snapshot(this);
       }
     } else {
-      compactRequired(saved.index());
+      compactRequired(recoverableIndex());
       waitingFollowers.clear(); // they ask again
       finish();
     }
@@ -460,7 +467,7 @@ public final class SnapshotCreator implements SnapshotCallback {
     inProgress = false;
     release();
     for (Caller caller : List.copyOf(callers)) {
-      if (caller.atLeastIndex() <= saved.snapshotIndex()) {
+      if (caller.atLeastIndex() <= intactSnapshotIndex()) {
         callers.remove(caller);
         caller.done().complete(saved.snapshotIndex());
       }

@@ -23,6 +23,7 @@ import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.core.PeerStatus;
+import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -59,6 +60,7 @@ class SnapshotCreatorTest {
   private boolean throwsOnce;
   private long nowNanos;
   private long keptFromIndex;
+  private long loggedIndex;
   private boolean reportsCompaction;
   private final LaggingFollowers laggingFollowers =
       new LaggingFollowers(() -> List.of(new PeerStatus(2, 0, 1, 0)), 1);
@@ -74,6 +76,11 @@ class SnapshotCreatorTest {
   }
 
   private void start(Supplier<StateMachine> machines) throws IOException {
+    start(machines, Optional.empty());
+  }
+
+  private void start(Supplier<StateMachine> machines, Optional<SnapshotMeta> logged)
+      throws IOException {
     files.createDirectories(Path.of("/data"));
     SnapshotStore store = SnapshotStore.open(files, Path.of("/data"), 0);
     WorkerPools pools =
@@ -89,9 +96,7 @@ class SnapshotCreatorTest {
             poolTasks::add,
             () -> poolTasks::add,
             () -> nowNanos);
-    saved =
-        new DurableSnapshots(
-            7, store, log, BEGINNING, DurableSnapshots.find(store, 7, Optional.empty()));
+    saved = new DurableSnapshots(7, store, log, BEGINNING, DurableSnapshots.find(store, 7, logged));
     applier =
         new Applier(
             "group 7",
@@ -146,6 +151,9 @@ class SnapshotCreatorTest {
         (proxy, method, arguments) -> {
           if (method.getName().equals("compact")) {
             keptFromIndex = (long) arguments[0];
+            long index = ((SnapshotMeta) arguments[1]).index();
+            assertThat(index).as("the log's newest snapshot").isGreaterThanOrEqualTo(loggedIndex);
+            loggedIndex = index;
           }
           if (reportsCompaction && method.getName().equals("firstIndex")) {
             return keptFromIndex;
@@ -465,6 +473,120 @@ class SnapshotCreatorTest {
     assertThat(keptFromIndex).isEqualTo(1);
     settle();
     assertThat(keptFromIndex).isEqualTo(6);
+  }
+
+  /**
+   * Restarts after a sync at index 10, whose state is lost, and applies the first entries again.
+   */
+  private void rebuildStateOnDiskUpTo(long index) throws IOException {
+    start(MachineOnDisk::new);
+    commit(10);
+    settle();
+    creator.prepareCompaction(10);
+    settle();
+    files.deleteDirectory(Path.of("/data/state/00000007"));
+    restartUpTo(index, MachineOnDisk::new);
+  }
+
+  /** The same after a snapshot at index 10, which is damaged. */
+  private void rebuildStateInMemoryUpTo(long index) throws IOException {
+    commit(10);
+    settle();
+    request();
+    settle();
+    Path file = files.filesIn(Path.of("/data/snapshots")).get(0);
+    byte[] bytes = files.bytes(file);
+    bytes[bytes.length - 1] ^= 1;
+    files.setBytes(file, bytes);
+    restartUpTo(index, Machine::new);
+  }
+
+  private void restartUpTo(long index, Supplier<StateMachine> machines) throws IOException {
+    start(machines, saved.newestMeta());
+    applier.committed(index);
+    settle();
+    assertThat(applier.appliedIndex()).isEqualTo(index);
+    syncTasks = 0;
+  }
+
+  @Test
+  void keepsLogWhileLostStateOnDiskIsRebuilt() throws IOException {
+    rebuildStateOnDiskUpTo(6);
+
+    creator.compact(5);
+    settle();
+
+    assertThat(keptFromIndex).isEqualTo(1);
+  }
+
+  @Test
+  void syncsRebuiltStateBeforeItCompactsTheLog() throws IOException {
+    rebuildStateOnDiskUpTo(10);
+
+    creator.compact(5);
+    turnLoop();
+    assertThat(keptFromIndex).isEqualTo(1);
+
+    settle();
+    assertThat(syncTasks).isOne();
+    assertThat(keptFromIndex).isEqualTo(6);
+  }
+
+  @Test
+  void snapshotWaitsUntilLostStateOnDiskIsRebuilt() throws IOException {
+    rebuildStateOnDiskUpTo(6);
+
+    CompletableFuture<Long> taken = request();
+    assertThat(turnLoop()).isLessThan(10);
+    settle();
+    assertThat(taken).isNotDone();
+
+    applier.committed(10);
+    settle();
+    assertThat(taken).isCompletedWithValue(10L);
+  }
+
+  @Test
+  void keepsLogWhileStateOfDamagedSnapshotIsRebuilt() throws IOException {
+    rebuildStateInMemoryUpTo(6);
+
+    creator.compact(5);
+    settle();
+
+    assertThat(keptFromIndex).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {6, 10})
+  void callerGetsNoDamagedSnapshot(long appliedIndex) throws IOException {
+    rebuildStateInMemoryUpTo(appliedIndex);
+
+    CompletableFuture<Long> taken = request();
+    settle();
+    applier.committed(10);
+    settle();
+
+    assertThat(taken).isCompletedWithValue(10L);
+    assertSnapshotRestores();
+  }
+
+  @Test
+  void replacesDamagedSnapshotBeforeItCompactsTheLog() throws IOException {
+    rebuildStateInMemoryUpTo(10);
+
+    creator.compact(5);
+    turnLoop();
+    assertThat(keptFromIndex).isEqualTo(1);
+
+    settle();
+    assertThat(keptFromIndex).isEqualTo(6);
+    assertSnapshotRestores();
+  }
+
+  private void assertSnapshotRestores() throws IOException {
+    AppliedPosition newest = saved.newest().orElseThrow();
+    assertThat(newest.index()).isEqualTo(10);
+    saved.restore(newest, new Machine());
   }
 
   @Test
