@@ -1,11 +1,11 @@
 package io.multiraft.node.group.loop;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Set;
 
 /**
  * Limits how many tasks of a kind run at a time on a node, without blocking threads. A task takes a
@@ -16,10 +16,21 @@ public final class AsyncSemaphore {
   /** Of one permit. */
   public static final int SHARES = 64;
 
-  private record Task(int shares, Runnable granted) {}
+  /** A task that has asked for shares. */
+  public static final class Task {
+    private final String lane;
+    private final int shares;
+    private final Runnable granted;
+
+    private Task(String lane, int shares, Runnable granted) {
+      this.lane = lane;
+      this.shares = shares;
+      this.granted = granted;
+    }
+  }
 
   /** Only lanes with tasks; the first has the next turn. */
-  private final Map<String, Queue<Task>> waiting = new LinkedHashMap<>();
+  private final Map<String, Set<Task>> waiting = new LinkedHashMap<>();
 
   private long freeShares;
 
@@ -61,28 +72,32 @@ public final class AsyncSemaphore {
     acquire("", shares, granted);
   }
 
-  /** The same in a lane of that name. */
-  public void acquire(String lane, int shares, Runnable granted) {
+  /** The same in a lane of that name; returns what {@link #cancel} needs. */
+  public Task acquire(String lane, int shares, Runnable granted) {
+    Task task = new Task(lane, shares, granted);
     synchronized (this) {
       if (!tryAcquire(shares)) {
-        waiting.computeIfAbsent(lane, any -> new ArrayDeque<>()).add(new Task(shares, granted));
-        return;
+        waiting.computeIfAbsent(lane, any -> new LinkedHashSet<>()).add(task);
+        return task;
       }
     }
     granted.run();
+    return task;
   }
 
   /** Removes a task; returns false if it no longer waits. */
-  public boolean cancel(Runnable granted) {
-    boolean removed = false;
+  public boolean cancel(Task task) {
     synchronized (this) {
-      for (Queue<Task> tasks : waiting.values()) {
-        removed |= tasks.removeIf(task -> task.granted().equals(granted));
+      Set<Task> tasks = waiting.get(task.lane);
+      if (tasks == null || !tasks.remove(task)) {
+        return false;
       }
-      waiting.values().removeIf(Queue::isEmpty);
+      if (tasks.isEmpty()) {
+        waiting.remove(task.lane);
+      }
     }
     release(0); // smaller tasks behind it may fit
-    return removed;
+    return true;
   }
 
   /** Returns a permit, or passes it to the next waiting tasks. */
@@ -97,16 +112,17 @@ public final class AsyncSemaphore {
       freeShares += shares;
       while (!waiting.isEmpty()) {
         String lane = waiting.keySet().iterator().next();
-        if (waiting.get(lane).element().shares() > freeShares) {
+        Task task = waiting.get(lane).iterator().next();
+        if (task.shares > freeShares) {
           break;
         }
-        Queue<Task> tasks = waiting.remove(lane);
-        Task task = tasks.remove();
+        Set<Task> tasks = waiting.remove(lane);
+        tasks.remove(task);
         if (!tasks.isEmpty()) {
           waiting.put(lane, tasks);
         }
-        freeShares -= task.shares();
-        next.add(task.granted());
+        freeShares -= task.shares;
+        next.add(task.granted);
       }
     }
     next.forEach(Runnable::run);

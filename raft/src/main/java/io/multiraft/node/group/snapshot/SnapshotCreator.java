@@ -7,17 +7,11 @@ import io.multiraft.node.group.apply.AppliedPosition;
 import io.multiraft.node.group.apply.Applier;
 import io.multiraft.node.group.apply.SnapshotCallback;
 import io.multiraft.node.group.loop.AsyncSemaphore;
-import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.group.storage.CustomLogStorage;
-import io.multiraft.node.log.snapshot.SnapshotWriter;
 import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.SnapshotMeta;
-import java.io.BufferedOutputStream;
-import java.io.FilterOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,8 +39,6 @@ public final class SnapshotCreator implements SnapshotCallback {
    */
   private static final int LOG_SYNC_SHARES = AsyncSemaphore.SHARES / 8;
 
-  private record QueuedSync(int shares, Runnable granted) {}
-
   /** A caller that waits for a snapshot with at least everything applied when it called. */
   private record Caller(CompletableFuture<Long> done, long atLeastIndex) {
     void fail(Reason reason, String why) {
@@ -62,6 +54,7 @@ public final class SnapshotCreator implements SnapshotCallback {
   private final Consumer<Runnable> loop;
   private final Runnable scheduleExpiry;
   private final LogCompactor compactor;
+  private final SnapshotFiles files;
   @Prefetched private final List<Caller> callers = new ArrayList<>();
 
   /** Followers that wait for a snapshot, by server id. */
@@ -79,26 +72,23 @@ public final class SnapshotCreator implements SnapshotCallback {
   /** How far the state machine on disk was synced since it was opened or restored. */
   private long syncedIndex;
 
-  private boolean inProgress;
-
   /** Whether the state machine on disk is being synced, without a snapshot. */
   private boolean syncing;
 
-  /** Null unless a sync waits for its permit. */
-  private QueuedSync queuedSync;
+  /**
+   * Of the snapshot or sync in progress, else null. Released early if the state machine is stuck.
+   */
+  private Permit permit;
 
   /** Whether the state machine is capturing its state, and since when. */
   private boolean awaitingState;
 
   private long awaitingSinceNanos;
 
-  /** Of a permit. They are released early if the state machine is stuck. */
-  private int heldShares;
-
+  /** Whether the newest snapshot could not be read, and is to be taken again. */
   private boolean replacing;
 
-  /** Also read by the thread that writes, see {@link #write}. */
-  private volatile boolean stopped;
+  private boolean stopped;
 
   /**
    * @param loop runs actions on the group's event loop
@@ -120,6 +110,7 @@ public final class SnapshotCreator implements SnapshotCallback {
     this.loop = loop;
     this.scheduleExpiry = scheduleExpiry;
     this.compactor = new LogCompactor(group, laggingFollowers, context.config());
+    this.files = new SnapshotFiles(group, context, loop);
   }
 
   /** Counts applied commands, and takes a snapshot if one is due. */
@@ -239,29 +230,21 @@ public final class SnapshotCreator implements SnapshotCallback {
   private void begin(int snapshotShares, int syncShares) {
     boolean onlySync =
         applier.isOnDisk() && callers.isEmpty() && waitingFollowers.isEmpty() && !replacing;
-    if (queuedSync != null && (!onlySync || syncShares < queuedSync.shares())) {
-      inProgress = !context.syncing().cancel(queuedSync.granted()); // thousands may be ahead of it
-      queuedSync = null;
+    boolean overtakes =
+        permit != null && syncing && (!onlySync || permit.waitsForMoreThan(syncShares));
+    if (overtakes && permit.tryCancel()) { // thousands may be ahead of it
+      permit = null;
     }
-    if (!inProgress && !stopped) {
-      inProgress = true;
+    if (permit == null && !stopped) {
       syncing = onlySync;
-      int shares = syncing ? syncShares : snapshotShares;
-      Runnable granted = () -> loop.accept(() -> granted(shares));
-      queuedSync = syncing ? new QueuedSync(shares, granted) : null;
-      permits().acquire(shares, granted);
+      permit = new Permit(syncing ? context.syncing() : context.taking(), loop::accept);
+      permit.acquire("", syncing ? syncShares : snapshotShares, this::granted);
     }
   }
 
-  private AsyncSemaphore permits() {
-    return syncing ? context.syncing() : context.taking();
-  }
-
-  private void granted(int shares) {
-    queuedSync = null;
-    heldShares = shares;
+  private void granted() {
     if (stopped) {
-      release();
+      permit.release();
     } else {
       capture();
     }
@@ -292,16 +275,9 @@ public final class SnapshotCreator implements SnapshotCallback {
   public boolean expire(long nowNanos) {
     if (awaitingState && nowNanos - awaitingSinceNanos > WorkerPools.STUCK_NANOS) {
       failCallers(Reason.UNKNOWN_OUTCOME, "the state machine of %s is stuck".formatted(group));
-      release();
+      permit.release();
     }
     return awaitingState;
-  }
-
-  private void release() {
-    if (heldShares > 0) {
-      permits().release(heldShares);
-      heldShares = 0;
-    }
   }
 
   @Override
@@ -323,16 +299,7 @@ public final class SnapshotCreator implements SnapshotCallback {
   /** A state machine on disk needs none to start from. */
   private void deleteUselessSnapshots() {
     if (applier.isOnDisk() && saved.hasUseless()) {
-      long index = group.log().firstIndex() - 1;
-      context.pools().longTasks().execute(() -> deleteBefore(index));
-    }
-  }
-
-  private void deleteBefore(long index) {
-    try {
-      context.store().deleteBefore(group.groupId(), index);
-    } catch (IOException e) {
-      LOG.warn("Failed to delete old snapshots of {}: {}", group, e.toString());
+      files.deleteBefore(group.log().firstIndex() - 1);
     }
   }
 
@@ -349,12 +316,10 @@ public final class SnapshotCreator implements SnapshotCallback {
       return;
     }
     trackWaitingFollowers(point.index());
-    if (heldShares > 0) {
-      write(point, snapshot, heldShares);
+    if (permit.isHeld()) {
+      write(meta(point), snapshot);
     } else {
-      context
-          .taking()
-          .acquire(() -> loop.accept(() -> write(point, snapshot, AsyncSemaphore.SHARES)));
+      permit.acquire("", AsyncSemaphore.SHARES, () -> write(meta(point), snapshot));
     }
   }
 
@@ -364,57 +329,15 @@ public final class SnapshotCreator implements SnapshotCallback {
     waitingFollowers.clear();
   }
 
-  /** The thread that writes releases the shares, so that they do not wait for the loop. */
-  private void write(AppliedPosition point, StateMachine.Snapshot snapshot, int shares) {
-    heldShares = 0;
-    SnapshotMeta meta = meta(point);
-    String owner = group.uid();
+  private void write(SnapshotMeta meta, StateMachine.Snapshot snapshot) {
     long bytes = bytesSince;
     bytesSince = 0;
-    Runnable task =
-        () -> {
-          try {
-            long fileBytes = write(owner, meta, snapshot);
-            loop.accept(() -> written(meta, bytes, fileBytes));
-          } catch (Throwable t) {
-            Throwable failure = FatalErrors.rethrowIfFatal(t);
-            loop.accept(() -> writeFailed(meta, bytes, failure));
-          } finally {
-            context.writing().release();
-            context.taking().release(shares);
-          }
-        };
-    context.writing().acquire(() -> context.pools().longTasks().execute(task));
-  }
-
-  /** Writes the snapshot; returns its size once it is durable. */
-  private long write(String owner, SnapshotMeta meta, StateMachine.Snapshot snapshot)
-      throws IOException {
-    try (snapshot;
-        SnapshotWriter writer = context.store().write(group.groupId(), owner, meta)) {
-      // A removal stops this first and then cancels open files, so that none is left over.
-      if (stopped) {
-        throw new IOException("the replica has stopped");
-      }
-      OutputStream out = new BufferedOutputStream(whileRunning(writer));
-      snapshot.writeTo(out);
-      out.flush();
-      writer.commit();
-      return writer.fileBytes();
-    }
-  }
-
-  /** Aborts the write when the replica stops, which frees the permit for other groups. */
-  private OutputStream whileRunning(OutputStream writer) {
-    return new FilterOutputStream(writer) {
-      @Override
-      public void write(byte[] from, int offset, int length) throws IOException {
-        if (stopped) {
-          throw new IOException("the replica has stopped");
-        }
-        out.write(from, offset, length);
-      }
-    };
+    files.write(
+        meta,
+        snapshot,
+        permit,
+        fileBytes -> written(meta, bytes, fileBytes),
+        failure -> writeFailed(meta, bytes, failure));
   }
 
   private void writeFailed(SnapshotMeta meta, long bytes, Throwable failure) {
@@ -464,8 +387,8 @@ public final class SnapshotCreator implements SnapshotCallback {
   }
 
   private void finish() {
-    inProgress = false;
-    release();
+    permit.release();
+    permit = null;
     for (Caller caller : List.copyOf(callers)) {
       if (caller.atLeastIndex() <= intactSnapshotIndex()) {
         callers.remove(caller);
@@ -483,6 +406,7 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   public void stop() {
     stopped = true;
+    files.stop();
     failCallers(Reason.STOPPED, group + " has stopped");
   }
 }

@@ -196,8 +196,8 @@ public final class SnapshotReceiver {
     private final int sourceId;
     private final long term;
     private final SnapshotInfo info;
-    private final TransferPermit permit =
-        new TransferPermit(context.receiving(), action -> loop.execute(group, action));
+    private final Permit permit =
+        new Permit(context.receiving(), action -> loop.execute(group, action));
     private final Queue<Received> unanswered = new ArrayDeque<>();
     private PartialSnapshot partial;
     private boolean busy;
@@ -242,7 +242,8 @@ public final class SnapshotReceiver {
       if (permit.isHeld()) {
         writeUnanswered();
       } else if (!permit.isWaiting()) {
-        permit.acquire("", info.sizeBytes(), this::writeUnanswered);
+        permit.acquire(
+            "", SnapshotResources.transferShares(info.sizeBytes()), this::writeUnanswered);
       }
     }
 

@@ -30,6 +30,14 @@ public record SnapshotResources(
     AsyncSemaphore sending,
     AsyncSemaphore receiving,
     WorkerPools pools) {
+  /** A file of one piece mostly waits for round trips, so many share a permit. */
+  private static final int SMALL_FILE_SHARES = AsyncSemaphore.SHARES / 16;
+
+  /** Shares of a permit for sending or receiving a file of this size. */
+  static int transferShares(long fileBytes) {
+    return fileBytes <= SendWindow.PIECE_BYTES ? SMALL_FILE_SHARES : AsyncSemaphore.SHARES;
+  }
+
   public static SnapshotResources of(
       SnapshotConfig config, SnapshotStore store, PeerConnections peers, WorkerPools pools) {
     return new SnapshotResources(

@@ -1,5 +1,6 @@
 package io.multiraft.node.group.snapshot;
 
+import io.multiraft.node.group.loop.AsyncSemaphore;
 import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.port.shared.PeerResponse;
@@ -59,7 +60,7 @@ public final class SnapshotSender {
   private final Map<Integer, Transfer> underWay = new HashMap<>();
 
   /** The followers whose transfer waits for its turn, by server id. */
-  private final Map<Integer, TransferPermit> waiting = new HashMap<>(0);
+  private final Map<Integer, Permit> waiting = new HashMap<>(0);
 
   /** The followers whose last transfer failed after they had stored a part, by server id. */
   private final Set<Integer> interrupted = new HashSet<>(0);
@@ -103,10 +104,9 @@ public final class SnapshotSender {
       offered.put(serverId, snapshot.get());
       toNuRaftPeer.send(peer.get(), snapshot.get(), () -> replace(snapshot.get()));
     } else if (!stopped && !waiting.containsKey(serverId)) {
-      TransferPermit permit =
-          new TransferPermit(context.sending(), action -> loop.execute(group, action));
+      Permit permit = new Permit(context.sending(), action -> loop.execute(group, action));
       waiting.put(serverId, permit);
-      permit.acquire(lane(serverId), Long.MAX_VALUE, () -> granted(serverId));
+      permit.acquire(lane(serverId), AsyncSemaphore.SHARES, () -> granted(serverId));
     }
   }
 
@@ -145,7 +145,7 @@ public final class SnapshotSender {
 
   /** The wait may have been long: the follower may be down now, or a newer snapshot exist. */
   private void granted(int serverId) {
-    TransferPermit permit = waiting.remove(serverId);
+    Permit permit = waiting.remove(serverId);
     Optional<ServerConfig> peer = core.config().server(serverId);
     if (peer.isPresent() && core.awaitsSnapshot(serverId)) {
       choose(serverId).ifPresentOrElse(meta -> start(peer.get(), meta, permit), permit::release);
@@ -155,7 +155,7 @@ public final class SnapshotSender {
     }
   }
 
-  private void start(ServerConfig peer, SnapshotMeta meta, TransferPermit permit) {
+  private void start(ServerConfig peer, SnapshotMeta meta, Permit permit) {
     Transfer transfer = new Transfer(peer, meta, permit);
     offered.put(peer.serverId(), meta);
     underWay.put(peer.serverId(), transfer);
@@ -187,7 +187,7 @@ public final class SnapshotSender {
   /** Ends all transfers. */
   public void stop() {
     stopped = true;
-    waiting.values().forEach(TransferPermit::release);
+    waiting.values().forEach(Permit::release);
     waiting.clear();
     List.copyOf(underWay.values()).forEach(Transfer::end);
   }
@@ -212,7 +212,7 @@ public final class SnapshotSender {
   private final class Transfer {
     private final ServerConfig peer;
     private final SnapshotMeta meta;
-    private final TransferPermit permit;
+    private final Permit permit;
     private final long term = core.term();
     private final PieceReader file =
         new PieceReader(
@@ -231,7 +231,7 @@ public final class SnapshotSender {
     /** Whether the offset to continue from is unknown. */
     private boolean asking = true;
 
-    Transfer(ServerConfig peer, SnapshotMeta meta, TransferPermit permit) {
+    Transfer(ServerConfig peer, SnapshotMeta meta, Permit permit) {
       this.permit = permit;
       this.peer = peer;
       this.meta = meta;
@@ -245,7 +245,7 @@ public final class SnapshotSender {
 
     private void opened(long bytes) {
       fileBytes = bytes;
-      permit.shrink(bytes);
+      permit.shrink(SnapshotResources.transferShares(bytes));
       runIfCurrent(this, this::requestOffset);
     }
 

@@ -7,13 +7,13 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-class TransferPermitTest {
+class PermitTest {
   private final AsyncSemaphore permits = new AsyncSemaphore(1);
   private final Queue<Runnable> loop = new ArrayDeque<>();
 
-  private TransferPermit acquire(long fileBytes) {
-    TransferPermit permit = new TransferPermit(permits, loop::add);
-    permit.acquire("", fileBytes, () -> {});
+  private Permit acquire(long fileBytes) {
+    Permit permit = new Permit(permits, loop::add);
+    permit.acquire("", SnapshotResources.transferShares(fileBytes), () -> {});
     return permit;
   }
 
@@ -26,8 +26,8 @@ class TransferPermitTest {
   @Test
   void cancelledWaitLetsSmallerFilesPass() {
     acquire(1);
-    TransferPermit large = acquire(Long.MAX_VALUE);
-    TransferPermit small = acquire(1);
+    Permit large = acquire(Long.MAX_VALUE);
+    Permit small = acquire(1);
     runLoop();
     assertThat(small.isHeld()).isFalse();
     large.release();
@@ -36,8 +36,25 @@ class TransferPermitTest {
   }
 
   @Test
+  void cancelsOnlyWhileItIsInLine() {
+    Permit granted = acquire(Long.MAX_VALUE);
+    Permit first = acquire(Long.MAX_VALUE);
+    Permit second = acquire(Long.MAX_VALUE);
+
+    assertThat(granted.tryCancel()).isFalse();
+    assertThat(first.tryCancel()).isTrue();
+    runLoop();
+    assertThat(granted.isHeld()).isTrue();
+
+    granted.release();
+    runLoop();
+    assertThat(first.isHeld()).isFalse();
+    assertThat(second.isHeld()).isTrue();
+  }
+
+  @Test
   void returnsPermitThatWasOnItsWayOnce() {
-    TransferPermit permit = acquire(Long.MAX_VALUE);
+    Permit permit = acquire(Long.MAX_VALUE);
     permit.release();
     runLoop();
     assertThat(permit.isHeld()).isFalse();
