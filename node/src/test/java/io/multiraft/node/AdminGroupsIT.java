@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -209,18 +210,39 @@ class AdminGroupsIT {
       String command = i + "x".repeat(2_000);
       write(command);
     }
+    HttpResponse<byte[]> backup = downloadBackup();
+    long index =
+        Long.parseLong(backup.headers().firstValue("Multiraft-Snapshot-Index").orElseThrow());
+    assertThat(index).isGreaterThanOrEqualTo(cluster.member(leader, GROUP).status().commitIndex());
+    assertThat(group(follower).get("snapshotIndex").asLong()).isEqualTo(index);
+    assertThat(backup.body())
+        .hasSizeGreaterThan(600_000)
+        .isEqualTo(Files.readAllBytes(snapshotFile()));
+  }
+
+  @Test
+  void backupOfIdleGroupSurvivesDamageToItsSnapshot() throws Exception {
+    write("x".repeat(2_000));
+    byte[] intact = downloadBackup().body();
+    byte[] damaged = intact.clone();
+    damaged[damaged.length / 2] ^= 1;
+    Files.write(snapshotFile(), damaged);
+
+    assertThat(downloadBackup().body()).isEqualTo(intact);
+  }
+
+  private HttpResponse<byte[]> downloadBackup() throws Exception {
     HttpResponse<byte[]> backup =
         http.send(
             request(follower, "/backup?uid=uid-1").GET().build(),
             HttpResponse.BodyHandlers.ofByteArray());
     assertThat(backup.statusCode()).isEqualTo(200);
-    long index =
-        Long.parseLong(backup.headers().firstValue("Multiraft-Snapshot-Index").orElseThrow());
-    assertThat(index).isGreaterThanOrEqualTo(cluster.member(leader, GROUP).status().commitIndex());
-    assertThat(group(follower).get("snapshotIndex").asLong()).isEqualTo(index);
+    return backup;
+  }
+
+  private Path snapshotFile() throws IOException {
     try (Stream<Path> files = Files.list(directory.resolve("node-" + follower + "/snapshots"))) {
-      Path file = files.findFirst().orElseThrow();
-      assertThat(backup.body()).hasSizeGreaterThan(600_000).isEqualTo(Files.readAllBytes(file));
+      return files.findFirst().orElseThrow();
     }
   }
 

@@ -103,7 +103,8 @@ public interface RaftServer {
 
   /**
    * Takes a snapshot and completes with its index, or 0 if nothing was applied yet. It contains at
-   * least everything that was applied on this member at the time of the call.
+   * least everything that was applied on this member at the time of the call. If the newest
+   * snapshot has that already, it is verified, and taken again only if it is damaged.
    */
   CompletableFuture<Long> snapshot();
 

@@ -209,10 +209,16 @@ public final class SnapshotCreator implements SnapshotCallback {
     begin();
   }
 
-  /** Takes a new snapshot to replace a damaged one, even at the same index. */
-  void replace() {
-    replacing = true;
-    begin();
+  /** If this unreadable snapshot is the newest, takes a new one, even at the same index. */
+  void replace(SnapshotMeta meta) {
+    if (!stopped && saved.newestSnapshot().filter(meta::equals).isPresent()) {
+      LOG.warn(
+          "{}: snapshot at index {} is damaged or unreadable; taking a new one",
+          group,
+          meta.index());
+      replacing = true;
+      begin();
+    }
   }
 
   /**
@@ -264,8 +270,26 @@ public final class SnapshotCreator implements SnapshotCallback {
     } else {
       compactRequired(recoverableIndex());
       waitingFollowers.clear(); // they ask again
-      finish();
+      saved
+          .newestSnapshot()
+          .filter(newest -> !syncing && callers.stream().anyMatch(this::isServed))
+          .ifPresentOrElse(this::verify, this::finish);
     }
+  }
+
+  /**
+   * Callers get a snapshot that may be months old. If its file has been damaged since, every backup
+   * of a group without writes would be.
+   */
+  private void verify(SnapshotMeta newest) {
+    files.verify(
+        saved.file(newest),
+        permit,
+        this::finish,
+        failure -> {
+          replace(newest);
+          finish();
+        });
   }
 
   /**
@@ -390,12 +414,16 @@ public final class SnapshotCreator implements SnapshotCallback {
     permit.release();
     permit = null;
     for (Caller caller : List.copyOf(callers)) {
-      if (caller.atLeastIndex() <= intactSnapshotIndex()) {
+      if (isServed(caller)) {
         callers.remove(caller);
         caller.done().complete(saved.snapshotIndex());
       }
     }
     beginIfDue(); // the next one may be due already
+  }
+
+  private boolean isServed(Caller caller) {
+    return caller.atLeastIndex() <= intactSnapshotIndex();
   }
 
   private void failCallers(Reason reason, String why) {

@@ -4,6 +4,7 @@ import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.log.snapshot.SnapshotWriter;
+import io.multiraft.node.log.snapshot.StoredSnapshot;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.BufferedOutputStream;
 import java.io.FilterOutputStream;
@@ -15,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has workers write and delete a group's snapshot files. Used on the group's event loop, where it
- * also reports results.
+ * Has workers write, verify and delete a group's snapshot files. Used on the group's event loop,
+ * where it also reports results.
  */
 final class SnapshotFiles {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
@@ -45,6 +46,17 @@ final class SnapshotFiles {
       Consumer<Throwable> onFailure) {
     String owner = group.uid();
     run(permit, () -> write(owner, meta, snapshot), onWritten, onFailure);
+  }
+
+  /** Reads a whole snapshot, and releases the permit. */
+  void verify(
+      StoredSnapshot snapshot, Permit permit, Runnable onIntact, Consumer<Throwable> onFailure) {
+    Callable<Void> read =
+        () -> {
+          snapshot.verify();
+          return null;
+        };
+    run(permit, read, nothing -> onIntact.run(), onFailure);
   }
 
   /** The worker releases the permit, so that it does not wait for the loop. */

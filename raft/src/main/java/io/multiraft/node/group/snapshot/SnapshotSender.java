@@ -166,13 +166,7 @@ public final class SnapshotSender {
   /** Stops offering a damaged or unreadable snapshot again; takes a new one if it is the newest. */
   private void replace(SnapshotMeta meta) {
     offered.values().removeIf(meta::equals);
-    if (saved.newestSnapshot().filter(meta::equals).isPresent()) {
-      LOG.warn(
-          "{}: snapshot at index {} is damaged or unreadable; taking a new one",
-          group,
-          meta.index());
-      creator.replace();
-    }
+    creator.replace(meta);
   }
 
   /** Ends obsolete transfers; returns whether any are in progress. */

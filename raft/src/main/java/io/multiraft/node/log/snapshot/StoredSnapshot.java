@@ -44,6 +44,17 @@ public record StoredSnapshot(SnapshotStore store, int groupId, long index, long 
     return reader;
   }
 
+  /**
+   * Reads the whole file.
+   *
+   * @throws SnapshotDamagedException if it is not what was written
+   */
+  public void verify() throws IOException {
+    try (SnapshotReader reader = open()) {
+      reader.verify();
+    }
+  }
+
   /** Opens the raw file, to send it to another node. */
   public Raw openRaw() throws IOException {
     return new Raw(store.files().openForRead(path()));

@@ -494,11 +494,18 @@ class SnapshotCreatorTest {
     settle();
     request();
     settle();
-    Path file = files.filesIn(Path.of("/data/snapshots")).get(0);
-    byte[] bytes = files.bytes(file);
-    bytes[bytes.length - 1] ^= 1;
-    files.setBytes(file, bytes);
+    damageSnapshot();
     restartUpTo(index, Machine::new);
+  }
+
+  private Path snapshotFile() {
+    return files.filesIn(Path.of("/data/snapshots")).get(0);
+  }
+
+  private void damageSnapshot() {
+    byte[] bytes = files.bytes(snapshotFile());
+    bytes[bytes.length - 1] ^= 1;
+    files.setBytes(snapshotFile(), bytes);
   }
 
   private void restartUpTo(long index, Supplier<StateMachine> machines) throws IOException {
@@ -581,6 +588,49 @@ class SnapshotCreatorTest {
     settle();
     assertThat(keptFromIndex).isEqualTo(6);
     assertSnapshotRestores();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"intact, 0", "damaged, 1", "deleted, 1"})
+  void callerGetsCurrentSnapshotAgainOnlyIfItIsIntact(String file, int expectedWrites)
+      throws IOException {
+    commit(10);
+    settle();
+    request();
+    settle();
+    if (file.equals("damaged")) {
+      damageSnapshot();
+    } else if (file.equals("deleted")) {
+      files.delete(snapshotFile());
+    }
+    int[] writes = new int[1];
+    writing = out -> writes[0]++;
+
+    CompletableFuture<Long> taken = request();
+    settle();
+
+    assertThat(taken).isCompletedWithValue(10L);
+    assertThat(writes[0]).isEqualTo(expectedWrites);
+    assertSnapshotRestores();
+    assertThat(countFreeShares()).isEqualTo(AsyncSemaphore.SHARES);
+  }
+
+  @Test
+  void callerFailsIfDamagedSnapshotCannotBeReplaced() {
+    commit(10);
+    settle();
+    request();
+    settle();
+    damageSnapshot();
+    writing =
+        out -> {
+          throw new IOException("no space");
+        };
+
+    CompletableFuture<Long> taken = request();
+    settle();
+
+    assertThat(taken).isCompletedExceptionally();
   }
 
   private void assertSnapshotRestores() throws IOException {
