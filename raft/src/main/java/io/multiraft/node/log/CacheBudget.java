@@ -1,7 +1,7 @@
 package io.multiraft.node.log;
 
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -9,10 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CacheBudget {
   private final long maxBytes;
   private final AtomicLong bytes = new AtomicLong();
-  private final Queue<EntryCache> caches = new ConcurrentLinkedQueue<>();
 
-  /** The size of {@link #caches}, which would count its elements at each call. */
-  private final AtomicInteger cacheCount = new AtomicInteger();
+  /** The next one to evict from is first. Guarded by this. */
+  private final Set<EntryCache> caches = new LinkedHashSet<>();
 
   /** How many more calls of {@link #enforce} visit only the caller's cache. */
   private final AtomicInteger skippedSearches = new AtomicInteger();
@@ -21,19 +20,27 @@ final class CacheBudget {
     this.maxBytes = maxBytes;
   }
 
-  void register(EntryCache cache) {
+  synchronized void register(EntryCache cache) {
     caches.add(cache);
-    cacheCount.incrementAndGet();
   }
 
-  /**
-   * Removes a closed cache. {@link #enforce} may put it back concurrently, which is harmless: it is
-   * empty.
-   */
-  void unregister(EntryCache cache) {
-    if (caches.remove(cache)) {
-      cacheCount.decrementAndGet();
+  synchronized void unregister(EntryCache cache) {
+    caches.remove(cache);
+  }
+
+  private synchronized int cacheCount() {
+    return caches.size();
+  }
+
+  /** Moves the first cache to the end, and returns it; null if there is none. */
+  private synchronized EntryCache next() {
+    if (caches.isEmpty()) {
+      return null;
     }
+    EntryCache first = caches.iterator().next();
+    caches.remove(first);
+    caches.add(first);
+    return first;
   }
 
   void addBytes(long delta) {
@@ -61,19 +68,18 @@ final class CacheBudget {
     } else {
       evictFromAll();
       // The rest waits for the disk. Each append of that backlog would search all caches in vain.
-      skippedSearches.set(bytes.get() > maxBytes ? cacheCount.get() : 0);
+      skippedSearches.set(bytes.get() > maxBytes ? cacheCount() : 0);
     }
   }
 
   private void evictFromAll() {
-    int visits = 2 * cacheCount.get();
+    int visits = 2 * cacheCount();
     while (visits-- > 0 && bytes.get() > maxBytes) {
-      EntryCache cache = caches.poll();
+      EntryCache cache = next();
       if (cache == null) {
         return;
       }
       cache.evictUnlessRecentlyUsed();
-      caches.add(cache);
     }
   }
 }
