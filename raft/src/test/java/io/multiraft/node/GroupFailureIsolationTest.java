@@ -23,6 +23,7 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import io.multiraft.node.wire.SnapshotInfo;
 import io.multiraft.node.wire.SnapshotSyncRequest;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -36,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -120,6 +122,56 @@ class GroupFailureIsolationTest {
       assertThat(nodes.append(1, 2, "a")).isEqualTo("1");
       assertThat(fatal).isEmpty();
     }
+  }
+
+  /** Has no state, but its restore waits. */
+  private record SlowToRestore(CompletableFuture<Void> end) implements StateMachine {
+    @Override
+    public List<byte[]> apply(List<CommittedEntry> batch) {
+      return batch.stream().map(CommittedEntry::payload).toList();
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return new CounterMachine().snapshot();
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      end.join();
+      in.readAllBytes();
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /** There are more of them than threads, including the replacements of stuck ones. */
+  @Test
+  void restoresAtStartDoNotHoldUpSnapshotsOfOtherGroups() throws Exception {
+    int restoring = 32;
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    try (TestCluster cluster =
+        new TestCluster(directory, 1, SnapshotConfig.DEFAULT, id -> new SlowToRestore(end))) {
+      cluster.addGroups(IntStream.rangeClosed(1, restoring).mapToObj(cluster::spec).toList());
+      for (int group = 1; group <= restoring; group++) {
+        writeAndTakeSnapshot(cluster.member(1, group));
+      }
+      cluster.stop(1);
+      cluster.start(1);
+
+      try {
+        cluster.addGroup(restoring + 1);
+        assertThat(writeAndTakeSnapshot(cluster.member(1, restoring + 1))).isPositive();
+      } finally {
+        end.complete(null);
+      }
+    }
+  }
+
+  private static long writeAndTakeSnapshot(RaftServer member) throws Exception {
+    member.append("a".getBytes(UTF_8)).get(30, TimeUnit.SECONDS);
+    return member.snapshot().get(30, TimeUnit.SECONDS);
   }
 
   @Test

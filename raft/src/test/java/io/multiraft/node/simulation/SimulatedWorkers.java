@@ -69,6 +69,11 @@ final class SimulatedWorkers implements Workers {
   }
 
   @Override
+  public Executor restores() {
+    return longTasks();
+  }
+
+  @Override
   public Executor stateSyncs() {
     return task -> later(0, LONG_TASK_NANOS, task);
   }

@@ -261,10 +261,7 @@ public final class Applier {
     }
     StateMachineRef empty = current.ref();
     run(
-        empty
-            .disk()
-            .map(disk -> disk.afterPredecessor(pools.longTasks()))
-            .orElse(pools.longTasks()),
+        empty.disk().map(disk -> disk.afterPredecessor(pools.restores())).orElse(pools.restores()),
         () -> {
           if (empty.disk().isPresent()) {
             empty.disk().get().restore(point, saved);

@@ -10,7 +10,8 @@ import java.util.function.Supplier;
  *
  * @param apply runs state machines: many short tasks
  * @param queries runs queries; throws once the node is closed
- * @param longTasks writes, reads and restores snapshots
+ * @param longTasks writes and reads snapshots
+ * @param restores restores them
  * @param stateSyncs syncs state machines on disk
  * @param stateLifecycle opens and closes them
  * @param logReads reads entries from disk
@@ -21,6 +22,7 @@ public record WorkerPools(
     Executor apply,
     Executor queries,
     Executor longTasks,
+    Executor restores,
     Executor stateSyncs,
     Executor stateLifecycle,
     Executor logReads,

@@ -14,15 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Worker threads that apply entries, and others for queries, long tasks, states on disk and reading
- * the log. Stuck threads are replaced.
+ * Worker threads that apply entries, and others for queries, long tasks, restores, states on disk
+ * and reading the log. Stuck threads are replaced.
  */
 public final class WorkerThreads implements Workers {
   private static final Logger LOG = LoggerFactory.getLogger(WorkerThreads.class);
   private static final int MAX_STUCK_WORKERS = 16;
   private static final int MAX_SNAPSHOT_WRITERS = 16;
 
-  /** So that large snapshots that are being written leave threads for transfers and restores. */
+  /** So that large snapshots that are being written leave threads for transfers. */
   static final int EXTRA_LONG_TASK_THREADS = 2;
 
   private static final Duration RESERVED_TASKS_WAIT = Duration.ofSeconds(1);
@@ -33,6 +33,7 @@ public final class WorkerThreads implements Workers {
   private final Executor applyInBatches;
   private final WorkerPool queries;
   private final WorkerPool longTasks;
+  private final Executor restores;
   private final Executor stateSyncs;
   private final Executor stateLifecycle;
   private final WorkerPool logReads;
@@ -62,6 +63,7 @@ public final class WorkerThreads implements Workers {
     this.queries = pool("query", applyThreads + 1, factories); // one is left for other groups
     int longTaskThreads = Math.min(snapshotWriters, MAX_SNAPSHOT_WRITERS) + EXTRA_LONG_TASK_THREADS;
     this.longTasks = pool("snapshots", longTaskThreads, factories);
+    this.restores = pool("restore", 0, factories).growingTo(longTaskThreads);
     // most nodes have no state machine on disk
     this.stateSyncs = pool("state-sync", 0, factories).growingTo(STATE_THREADS);
     this.stateLifecycle = pool("state-lifecycle", 0, factories).growingTo(STATE_THREADS);
@@ -133,6 +135,11 @@ public final class WorkerThreads implements Workers {
   @Override
   public Executor longTasks() {
     return longTasks;
+  }
+
+  @Override
+  public Executor restores() {
+    return restores;
   }
 
   @Override

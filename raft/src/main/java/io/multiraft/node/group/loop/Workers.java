@@ -25,8 +25,11 @@ public interface Workers extends AutoCloseable {
    */
   Executor queries();
 
-  /** Writes, reads and restores snapshots, which may take minutes. */
+  /** Writes and reads snapshots, which may take minutes. */
   Executor longTasks();
+
+  /** Restores snapshots. When a node starts, those of all its groups come at once. */
+  Executor restores();
 
   /** Syncs state machines on disk. Their groups apply nothing meanwhile. */
   Executor stateSyncs();

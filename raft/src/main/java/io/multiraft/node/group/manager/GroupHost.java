@@ -163,6 +163,7 @@ public final class GroupHost implements AutoCloseable {
             workers.apply(),
             workers.queries(),
             workers.longTasks(),
+            workers.restores(),
             workers.stateSyncs(),
             workers.stateLifecycle(),
             workers.logReads(),

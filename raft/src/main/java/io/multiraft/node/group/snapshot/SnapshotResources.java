@@ -14,7 +14,7 @@ import io.multiraft.node.port.shared.PeerConnections;
  * @param store the snapshot files
  * @param peers dedicated connections for snapshots
  * @param taking limits the states that are captured and not written yet
- * @param writing limits concurrent writes, behind which transfers and restores would queue
+ * @param writing limits concurrent writes, behind which transfers would queue
  * @param syncing limits the state machines on disk that are synced; the others go on applying
  * @param sending limits concurrent transfers to other nodes
  * @param receiving limits concurrent transfers from other nodes

@@ -58,6 +58,7 @@ class ApplierOnDiskTest {
             tasks::add,
             tasks::add,
             tasks::add,
+            tasks::add,
             task -> lifecycleTasks.add(task),
             tasks::add,
             () -> tasks::add,

@@ -71,6 +71,7 @@ class ApplierTest {
               poolTasks::add,
               poolTasks::add,
               poolTasks::add,
+              poolTasks::add,
               () -> poolTasks::add,
               () -> nanos += nanosBetweenLooks),
           loopTasks::add,

@@ -102,6 +102,7 @@ class NuRaftSnapshotSenderTest {
             Runnable::run,
             Runnable::run,
             Runnable::run,
+            Runnable::run,
             null,
             () -> 0);
     SnapshotResources resources = SnapshotResources.of(SnapshotConfig.DEFAULT, store, null, pools);

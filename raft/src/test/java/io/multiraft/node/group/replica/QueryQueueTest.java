@@ -19,7 +19,8 @@ class QueryQueueTest {
   private boolean closed;
   private final QueryQueue queue =
       new QueryQueue(
-          new WorkerPools(null, this::execute, null, null, null, null, null, () -> nowNanos), 2);
+          new WorkerPools(null, this::execute, null, null, null, null, null, null, () -> nowNanos),
+          2);
 
   private void execute(Runnable task) {
     if (closed) {

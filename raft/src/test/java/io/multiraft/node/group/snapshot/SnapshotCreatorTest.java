@@ -88,6 +88,7 @@ class SnapshotCreatorTest {
             poolTasks::add,
             poolTasks::add,
             poolTasks::add,
+            poolTasks::add,
             task -> {
               syncTasks++;
               poolTasks.add(task);
@@ -754,7 +755,7 @@ class SnapshotCreatorTest {
     assertThat(saved.index()).isEqualTo(5);
   }
 
-  /** Transfers and restores use the same threads. */
+  /** Transfers use the same threads. */
   @Test
   void waitsForOtherWritesOutsideOfThePool() {
     commit(3);
