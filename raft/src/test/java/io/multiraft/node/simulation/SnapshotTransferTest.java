@@ -93,6 +93,27 @@ class SnapshotTransferTest {
   }
 
   @Test
+  void confirmsSnapshotOnlyOnceTheLogHasRecordedIt() throws IOException {
+    lag(1, 2);
+    lost =
+        request -> {
+          if (piece(request) == 1) {
+            nodes.nodes.get(3).hangSyncs(2 * ThreeNodes.ELECTION_NANOS);
+          }
+          return false;
+        };
+    restart(0);
+    for (int tenths = 0; tenths < 100 && caughtUp() == 0; tenths++) {
+      nodes.idle(1);
+    }
+
+    assertThat(caughtUp()).isOne();
+    assertThat(responses).noneMatch(response -> response.context().length > 0);
+    nodes.idle(30);
+    assertThat(responses).anyMatch(response -> response.context().length > 0);
+  }
+
+  @Test
   void smallSnapshotsSharePermits() throws IOException {
     lag(30, 1);
     lost = request -> true;

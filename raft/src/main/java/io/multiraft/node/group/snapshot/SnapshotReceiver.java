@@ -322,12 +322,20 @@ public final class SnapshotReceiver {
         saved.add(meta);
       }
       loop.markDirty(group);
-      for (Received open : unanswered) { // the sender may have asked again on a new connection
-        open.responder()
-            .respond(answer(open.request(), true, info.sizeBytes()).withContext(FINISHED));
-      }
+      unanswered.forEach(this::confirm); // the sender may have asked again on a new connection
       unanswered.clear();
       end();
+    }
+
+    /**
+     * Waits until the log has recorded the snapshot. Otherwise a start that finds the file damaged
+     * would skip it, and silently lack entries that the leader never sends again.
+     */
+    private void confirm(Received last) {
+      RequestFrame request = last.request();
+      Responder responder = last.responder();
+      ResponseFrame finished = answer(request, true, info.sizeBytes()).withContext(FINISHED);
+      durableResponder.respondWhenDurable(request, responder, () -> responder.respond(finished));
     }
 
     private void failed(Exception why) {
