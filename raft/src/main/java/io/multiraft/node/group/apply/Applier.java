@@ -463,6 +463,10 @@ public final class Applier {
       current.close();
     } else if (thrown instanceof DiskState.SyncFailedException) {
       fail(thrown.getMessage(), thrown.getCause()); // what a later sync reports is not reliable
+    } else if (thrown instanceof StateSource.UnreadableSnapshotException) {
+      LOG.warn("Skipping unreadable snapshot of {}: {}", name, thrown.getMessage());
+      failSnapshot("a snapshot of " + name + " is unreadable");
+      beginAnew();
     } else if (thrown != null) {
       rebuild(thrown);
     } else {
@@ -494,6 +498,10 @@ public final class Applier {
         name,
         applied.index(),
         cause);
+    beginAnew();
+  }
+
+  private void beginAnew() {
     replaceMachine();
     begin();
     hash.restart(beginning.index());

@@ -21,7 +21,7 @@ final class StateRecovery {
   void begin(boolean isOnDisk) {
     mustOpen = isOnDisk;
     onDisk = Optional.empty();
-    if (!isOnDisk) {
+    if (!isOnDisk || snapshot.isPresent()) { // that one may have proved unreadable
       findSnapshot();
     }
   }

@@ -7,6 +7,15 @@ import java.util.Optional;
 
 /** The durable state from which a new state machine is restored. */
 public interface StateSource {
+  /** A snapshot's file is damaged or cannot be read. {@link #newest} skips it from now on. */
+  final class UnreadableSnapshotException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public UnreadableSnapshotException(IOException cause) {
+      super(cause);
+    }
+  }
+
   /** Position of an empty state machine. */
   AppliedPosition beginning();
 
@@ -20,7 +29,8 @@ public interface StateSource {
    * Restores a state machine. Not on an event loop.
    *
    * @param point a result of {@link #newest} other than the beginning
-   * @throws IOException if the snapshot is unreadable or damaged, or the state machine rejects it
+   * @throws UnreadableSnapshotException if the file is at fault
+   * @throws IOException if the state machine rejects the snapshot
    */
   void restore(AppliedPosition point, StateMachine machine) throws IOException;
 

@@ -3,7 +3,6 @@ package io.multiraft.node.group.snapshot;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.apply.AppliedPosition;
 import io.multiraft.node.group.apply.StateSource;
-import io.multiraft.node.log.snapshot.SnapshotDamagedException;
 import io.multiraft.node.log.snapshot.SnapshotReader;
 import io.multiraft.node.log.snapshot.SnapshotStore;
 import io.multiraft.node.log.snapshot.StateDirectory;
@@ -15,7 +14,6 @@ import io.multiraft.node.raft.core.RaftLog;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -212,9 +210,18 @@ public final class DurableSnapshots implements StateSource {
       if (in.read() >= 0) {
         throw new IOException("the state machine did not read the whole snapshot");
       }
-    } catch (SnapshotDamagedException | NoSuchFileException e) {
-      damagedIndices.add(point.index());
+    } catch (IOException | RuntimeException e) {
+      requireReadable(stored); // the state machine may have wrapped the reader's exception
       throw e;
+    }
+  }
+
+  private void requireReadable(StoredSnapshot stored) throws UnreadableSnapshotException {
+    try {
+      stored.verify();
+    } catch (IOException e) {
+      damagedIndices.add(stored.index());
+      throw new UnreadableSnapshotException(e);
     }
   }
 

@@ -37,6 +37,7 @@ class ApplierOnDiskTest {
   private long storedIndex;
   private boolean throwsAfterStoring;
   private boolean failsSync;
+  private boolean hasDamagedSnapshot;
   private final Applier applier;
 
   ApplierOnDiskTest() throws IOException {
@@ -99,6 +100,18 @@ class ApplierOnDiskTest {
             "open 3",
             "restored 3",
             "applied 4");
+  }
+
+  @Test
+  void skipsDamagedSnapshot() {
+    commit(applier);
+    hasDamagedSnapshot = true;
+
+    applier.restore();
+    commit(applier, "a", "b", "c");
+
+    assertThat(stored).hasToString("abc");
+    assertThat(events).endsWith("open 0", "restored 0", "applied 3");
   }
 
   @Test
@@ -200,12 +213,14 @@ class ApplierOnDiskTest {
 
     @Override
     public Optional<AppliedPosition> newest() {
-      return Optional.of(beginning());
+      return Optional.of(hasDamagedSnapshot ? new AppliedPosition(2, 1, CONFIG) : beginning());
     }
 
     @Override
-    public void restore(AppliedPosition point, StateMachine machine) {
-      throw new UnsupportedOperationException("there is no snapshot");
+    public void restore(AppliedPosition point, StateMachine machine) throws IOException {
+      assertThat(hasDamagedSnapshot).as("it is tried once").isTrue();
+      hasDamagedSnapshot = false;
+      throw new UnreadableSnapshotException(new IOException("damaged"));
     }
 
     @Override

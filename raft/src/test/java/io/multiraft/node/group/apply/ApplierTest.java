@@ -53,6 +53,7 @@ class ApplierTest {
   private boolean makesNone;
   private AppliedPosition saved = BEGINNING;
   private String savedText = "";
+  private boolean snapshotsAreDamaged;
 
   private final Applier applier =
       new Applier(
@@ -358,6 +359,22 @@ class ApplierTest {
   }
 
   @Test
+  void damagedSnapshotsDoNotCountAsExceptionsOfStateMachine() {
+    log.addAll(List.of("a", "b", "c"));
+    applier.committed(2);
+    settle();
+    saved = new AppliedPosition(2, 1, BEGINNING.config());
+    snapshotsAreDamaged = true;
+    throwsLeft = 1;
+
+    applier.committed(3);
+    settle();
+
+    assertThat(failure).isNull();
+    assertThat(text()).isEqualTo("abc");
+  }
+
+  @Test
   void failsWithoutReadableSnapshotOrCompleteLog() {
     log.addAll(List.of("a", "b"));
     applier.committed(1);
@@ -596,7 +613,14 @@ class ApplierTest {
     }
 
     @Override
-    public void restore(AppliedPosition point, StateMachine machine) {
+    public void restore(AppliedPosition point, StateMachine machine) throws IOException {
+      if (snapshotsAreDamaged) { // there is one for each entry
+        saved =
+            point.index() == 1
+                ? BEGINNING
+                : new AppliedPosition(point.index() - 1, 1, point.config());
+        throw new UnreadableSnapshotException(new IOException("damaged"));
+      }
       ((Machine) machine).text.replace(0, Integer.MAX_VALUE, savedText);
     }
 

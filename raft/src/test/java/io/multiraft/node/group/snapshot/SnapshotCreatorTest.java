@@ -27,6 +27,7 @@ import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -632,6 +633,30 @@ class SnapshotCreatorTest {
     settle();
 
     assertThat(taken).isCompletedExceptionally();
+  }
+
+  @Test
+  void skipsDamagedSnapshotThoughStateMachineWrapsTheException() throws IOException {
+    commit(10);
+    settle();
+    request();
+    settle();
+    damageSnapshot();
+
+    restartUpTo(10, WrappingMachine::new);
+
+    assertThat(saved.newest()).contains(BEGINNING);
+  }
+
+  private final class WrappingMachine extends Machine {
+    @Override
+    public void restore(InputStream in) {
+      try {
+        super.restore(in);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   private void assertSnapshotRestores() throws IOException {
