@@ -140,6 +140,10 @@ final class Faults {
       return;
     }
     faultCount++;
+    if (world.damagesStates() && world.chance(0.2)) {
+      damageState(node);
+      return;
+    }
     switch (world.random().nextInt(30)) {
       case 0, 1 -> kill(node);
       case 2, 3 -> losePower(node);
@@ -295,6 +299,21 @@ final class Faults {
         group.spoil(serverId);
         node.spoil(group.id());
         return;
+      }
+    }
+  }
+
+  /** Loses a member's state on disk, or changes a bit in its newest snapshot. */
+  private void damageState(SimulatedNode node) {
+    for (SimulatedGroup group : groups.values()) {
+      if (node.groups().byId(group.id()).isPresent()
+          && node.isTrusted()
+          && repair.mayCorruptState(group, node)) {
+        if (world.random().nextBoolean() && node.loseStateOnDisk(group.id())) {
+          repair.restartLater(node);
+          return;
+        }
+        node.damageSnapshot(group.id());
       }
     }
   }

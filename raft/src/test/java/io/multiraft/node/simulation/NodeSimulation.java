@@ -394,6 +394,14 @@ final class NodeSimulation
   }
 
   @Override
+  public void stateLost(int groupId, int serverId) {
+    if (!groups.get(groupId).isSpoiled(serverId)) {
+      counts.add(Rule.STATE_NOT_RECOVERED);
+      groups.get(groupId).spoil(serverId); // so that it is replaced
+    }
+  }
+
+  @Override
   public void died(SimulatedNode node) {
     restartLater(node);
   }

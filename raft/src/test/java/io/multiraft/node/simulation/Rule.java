@@ -36,6 +36,10 @@ enum Rule {
   MACHINE_THREW,
   STATE_DIFFERENCE_FOUND,
   STATE_ON_DISK_CONTINUED,
+  STATE_ON_DISK_LOST,
+  SNAPSHOT_DAMAGED,
+  /** A member failed, because its log does not reach back to an intact state. */
+  STATE_NOT_RECOVERED,
   LEADER_FALLS_YOUNG,
   TRANSFER_ASKED,
   TRANSFER_DONE,

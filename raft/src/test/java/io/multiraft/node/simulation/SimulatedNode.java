@@ -41,6 +41,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,6 +112,11 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
 
     /** The process of a node ended in a way that it has not been asked for. */
     void died(SimulatedNode node);
+
+    /** A member has failed for good, because its state was damaged. */
+    default void stateLost(int groupId, int serverId) {
+      throw new Violation("server " + serverId + " of group " + groupId + " has lost its state");
+    }
   }
 
   /** Something that waits for a process that may end. */
@@ -149,6 +155,9 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   private boolean damaged;
   private final Set<Integer> removed = new HashSet<>();
   private final Set<Integer> spoiled = new HashSet<>();
+
+  /** By group id, the life in which its state was damaged, until a later one has recovered it. */
+  private final Map<Integer, Integer> damagedStates = new HashMap<>();
 
   /** By group id, the end of the batch at which its machine threw last. */
   private final Map<Integer, Long> threwAt = new HashMap<>();
@@ -287,6 +296,74 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   void spoil(int groupId) {
     spoiled.add(groupId);
     ((Registers) groups().byId(groupId).orElseThrow().stateMachine()).spoil();
+  }
+
+  /** Changes a bit in the group's newest snapshot, if it has one. */
+  void damageSnapshot(int groupId) {
+    Optional<Path> file =
+        process.snapshots.newest(groupId).map(StoredSnapshot::path).filter(this::exists);
+    if (file.isPresent()) {
+      byte[] bytes = files.bytes(file.get()).clone();
+      bytes[world.random().nextInt(bytes.length)] ^= (byte) (1 << world.random().nextInt(8));
+      files.setBytes(file.get(), bytes);
+      damagedStates.put(groupId, life);
+      environment.counts().add(Rule.SNAPSHOT_DAMAGED);
+      world.trace(id, () -> "a bit of " + file.get() + " changes");
+    }
+  }
+
+  /** Cuts the power and deletes the group's state on disk; returns false if it has none. */
+  boolean loseStateOnDisk(int groupId) {
+    if (!environment.keepsStateOnDisk(groupId, id)) {
+      return false;
+    }
+    Path data = process.snapshots.stateDirectory(groupId).data();
+    losePower();
+    if (exists(data)) {
+      try {
+        files.deleteDirectory(data);
+        files.syncDirectory(data.getParent());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      damagedStates.put(groupId, life);
+      environment.counts().add(Rule.STATE_ON_DISK_LOST);
+      world.trace(id, () -> data + " is lost");
+    }
+    return true;
+  }
+
+  private boolean exists(Path file) {
+    try {
+      return files.exists(file);
+    } catch (IOException e) {
+      return false; // nor does its directory
+    }
+  }
+
+  /**
+   * Whether the member has failed because its state was damaged. Once it has started after that
+   * damage, it has no such excuse: it must keep what it has recovered from.
+   */
+  private boolean hasLostState(RaftServer member, Optional<?> failure) {
+    Integer damagedLife = damagedStates.get(member.groupId());
+    if (damagedLife == null) {
+      return distrusted
+          && world.damagesStates()
+          && isUnrecovered(failure); // an old copy may have the damage
+    }
+    if (isUnrecovered(failure)) {
+      environment.stateLost(member.groupId(), member.status().serverId());
+      return true;
+    }
+    if (life > damagedLife && member.status().appliedIndex() > 0) {
+      damagedStates.remove(member.groupId());
+    }
+    return false;
+  }
+
+  private static boolean isUnrecovered(Optional<?> failure) {
+    return failure.filter(why -> why.toString().startsWith("no readable snapshot")).isPresent();
   }
 
   /** The group's machine throws soon, unless it has done so and got no further. */
@@ -473,6 +550,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     incarnation = newIncarnation(); // nobody's, until the process has made its own
     removed.clear();
     spoiled.clear();
+    damagedStates.clear();
     distrusted = false;
     damaged = false;
   }
@@ -644,7 +722,10 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     }
     Optional<?> failure = ReplicaInspector.failure(member);
     Violation.require(
-        failure.isEmpty() || isSpoiled(member.groupId(), failure.get()) || files.isBroken(),
+        hasLostState(member, failure)
+            || failure.isEmpty()
+            || isSpoiled(member.groupId(), failure.get())
+            || files.isBroken(),
         "group %s on node %s has failed: %s",
         member.groupId(),
         id,

@@ -25,6 +25,7 @@ final class World {
   private final SplittableRandom random;
   private final boolean trustsClocks;
   private final boolean hasStatesOnDisk;
+  private final boolean damagesStates;
   private final Consumer<String> traceSink;
   private long nowNanos;
   private long lastNumber;
@@ -38,6 +39,7 @@ final class World {
     this.random = new SplittableRandom(seed);
     this.trustsClocks = seed % 4 == 3;
     this.hasStatesOnDisk = seed % StatesOnDisk.EVERY == 0;
+    this.damagesStates = seed % (StatesOnDisk.EVERY / 2) == 0;
     this.traceSink = trace;
   }
 
@@ -103,6 +105,11 @@ final class World {
   /** Whether most state machines keep their state on disk. */
   boolean hasStatesOnDisk() {
     return hasStatesOnDisk;
+  }
+
+  /** Whether snapshots are damaged, and states on disk lost. */
+  boolean damagesStates() {
+    return damagesStates;
   }
 
   /** A fact becomes part of what two runs of a seed must have in common. */
