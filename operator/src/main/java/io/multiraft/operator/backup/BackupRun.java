@@ -42,6 +42,9 @@ import java.util.concurrent.TimeUnit;
 public final class BackupRun {
   private static final Duration LONGEST = Duration.ofHours(1);
 
+  /** Each may take minutes to fail. */
+  private static final int MAX_ASKED_MEMBERS = 3;
+
   private final KubernetesClient client;
   private final NodeAccess access;
   private final StorageFactory storages;
@@ -227,27 +230,37 @@ public final class BackupRun {
         .filter(group -> !group.isMarkedForDeletion());
   }
 
-  /** Followers are asked first: the leader has enough to do. */
+  /**
+   * Asks one member after the other, since the disk of one may be too full for a snapshot.
+   * Followers come first: the leader has enough to do.
+   */
   private AdminApi.OpenBackup ask(RaftGroup group) throws IOException {
     ClusterKey cluster = GroupPlan.cluster(group);
     Integer id = group.getStatus() == null ? null : group.getStatus().groupId();
     String uid = group.getMetadata().getUid();
     record Seat(NodeView view, GroupDocument document) {}
-    Seat seat =
+    List<Seat> seats =
         access.observer().views(cluster).stream()
             .filter(view -> id != null && view.isPresent())
             .flatMap(view -> view.group(id).stream().map(found -> new Seat(view, found)))
             .filter(one -> one.document().uid().equals(uid) && one.document().isServing())
-            .min(Comparator.comparing((Seat one) -> one.document().isLeader()))
-            .orElseThrow(() -> new IOException("no member of the group is serving"));
-    try {
-      return access
-          .api()
-          .backup(seat.view().address(), access.token().apply(cluster), id, uid)
-          .join();
-    } catch (CompletionException e) {
-      throw new IOException(
-          seat.view().podName() + ": " + AdminException.causeOf(e).getMessage(), e);
+            .sorted(Comparator.comparing((Seat one) -> one.document().isLeader()))
+            .limit(MAX_ASKED_MEMBERS)
+            .toList();
+    List<String> failures = new ArrayList<>();
+    CompletionException last = null;
+    for (Seat seat : seats) {
+      try {
+        return access
+            .api()
+            .backup(seat.view().address(), access.token().apply(cluster), id, uid)
+            .join();
+      } catch (CompletionException e) {
+        failures.add(seat.view().podName() + ": " + AdminException.causeOf(e).getMessage());
+        last = e;
+      }
     }
+    throw new IOException(
+        seats.isEmpty() ? "no member of the group is serving" : String.join("; ", failures), last);
   }
 }

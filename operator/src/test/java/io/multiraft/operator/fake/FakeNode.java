@@ -39,6 +39,7 @@ public final class FakeNode {
   private long highestSeen;
   private long sequence;
   private boolean draining;
+  private volatile boolean refusesBackups;
   private final List<ObjectNode> refusedNodes = new ArrayList<>();
   private String host = "127.0.0.1";
   private final Map<Integer, ObjectNode> groups = new TreeMap<>();
@@ -374,9 +375,18 @@ public final class FakeNode {
     }
   }
 
+  /** Sets whether its disk is too full for a backup. */
+  public void refuseBackups(boolean on) {
+    refusesBackups = on;
+  }
+
   /** Every group has the same state: what a real node once sent. */
   private void backup(HttpExchange exchange) throws IOException {
     fleet.count("BACKUP");
+    if (refusesBackups) {
+      answer(exchange, problem(503, "backup-failed", "not enough disk space for a snapshot"));
+      return;
+    }
     byte[] backup = FakeFleet.backup();
     exchange.sendResponseHeaders(200, backup.length);
     exchange.getResponseBody().write(backup);

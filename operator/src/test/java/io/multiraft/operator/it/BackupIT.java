@@ -126,6 +126,24 @@ class BackupIT {
   }
 
   @Test
+  void takesBackupFromAnyMemberThatCanWriteIt() throws Exception {
+    try (World world = new World().backupVolume(volume)) {
+      world.startOperator();
+      world.startCluster(3);
+      world.createGroup("team-a");
+      soon().until(() -> world.isReady("team-a"));
+
+      for (int able = 0; able < 3; able++) {
+        for (int ordinal = 0; ordinal < 3; ordinal++) {
+          world.fleet().node(ordinal).refuseBackups(ordinal != able);
+        }
+        backUp(world, "from-" + able, "team-a", null);
+        assertThat(awaitLast(world, "from-" + able).revision()).isEqualTo(4);
+      }
+    }
+  }
+
+  @Test
   void aGroupBeginsWithTheBackupOfOneThatIsGone() throws Exception {
     try (World world = new World().backupVolume(volume)) {
       world.startOperator();
