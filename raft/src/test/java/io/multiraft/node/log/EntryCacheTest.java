@@ -97,6 +97,19 @@ class EntryCacheTest {
   }
 
   @Test
+  void closedCacheIsNotSearched() {
+    EntryCache closed = cache();
+    closed.close();
+    List<EntryCache> caches = IntStream.range(0, 50).mapToObj(i -> cache()).toList();
+    caches.forEach(cache -> cache.append(1, NodeLogTest.entries(1, 1, 1, 100_000)));
+
+    synchronized (closed) { // a search would wait for it
+      assertThat(CompletableFuture.runAsync(() -> caches.get(0).markDurable(1)))
+          .succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
   void budgetFollowsEachChange() {
     EntryCache cache = cache();
     cache.append(1, NodeLogTest.entries(1, 1, 10, 100));

@@ -287,6 +287,7 @@ public final class SnapshotCreator implements SnapshotCallback {
         permit,
         this::finish,
         failure -> {
+          LOG.info("Failed to verify snapshot of {}: {}", group, failure.toString());
           replace(newest);
           finish();
         });

@@ -618,6 +618,40 @@ class SnapshotCreatorTest {
   }
 
   @Test
+  void doesNotReplaceNewestSnapshotIfOlderOneIsDamaged() {
+    commit(5);
+    settle();
+    request();
+    settle();
+    SnapshotMeta older = saved.newestSnapshot().orElseThrow();
+    commit(5);
+    settle();
+    request();
+    settle();
+    int[] writes = new int[1];
+    writing = out -> writes[0]++;
+
+    creator.replace(older);
+    settle();
+
+    assertThat(writes[0]).isZero();
+  }
+
+  @Test
+  void callerWaitsWithoutPollingWhileStateIsBehindTheDurableOne() throws IOException {
+    start(MachineOnDisk::new);
+    commit(5);
+    settle();
+    CompletableFuture<Long> taken = request();
+    saved.synced(new SnapshotMeta(10, 1, BEGINNING.config()));
+
+    assertThat(turnLoop()).isLessThan(10);
+    commit(5);
+    settle();
+    assertThat(taken).isCompletedWithValue(10L);
+  }
+
+  @Test
   void callerFailsIfDamagedSnapshotCannotBeReplaced() {
     commit(10);
     settle();
