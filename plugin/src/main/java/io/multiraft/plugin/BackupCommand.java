@@ -45,30 +45,37 @@ final class BackupCommand implements Callable<Integer> {
     Resources resources = here.withClusterOf(group, kubectl);
     Cluster cluster = resources.clusterOf(group);
     List<String> members = group.members().stream().map(Member::node).toList();
-    Pod pod =
+    List<Pod> pods =
         resources.podsOf(cluster).stream()
             .filter(one -> one.ready() && members.contains(one.name()))
-            .findFirst()
-            .orElseThrow(
-                () -> new CommandFailure("No node with a member of " + group.name() + " is ready"));
+            .toList();
+    if (pods.isEmpty()) {
+      throw new CommandFailure("No node with a member of " + group.name() + " is ready");
+    }
     Path target = file == null ? Path.of(group.name() + ".backup") : file;
     if (!OutputFile.isReplaceable(target)) {
       throw new CommandFailure(target + " is a directory, link or device. Name a file with -o.");
     }
-    try (NodeApi api = NodeApi.open(kubectl, pod, Credentials.of(kubectl, cluster))) {
-      OutputFile.replace(
-          target,
-          unfinished -> {
-            try (OutputStream out = Files.newOutputStream(unfinished)) {
-              api.backup(group.groupId(), group.uid(), out);
-            }
-          });
-      spec.commandLine()
-          .getOut()
-          .printf("Wrote %s: %,d bytes from %s%n", target, Files.size(target), pod.name());
-      return 0;
-    } catch (IOException e) {
-      throw CommandFailure.cannotWrite(target, e);
+    Credentials credentials = Credentials.of(kubectl, cluster);
+    for (Pod pod : pods) {
+      try (NodeApi api = NodeApi.open(kubectl, pod, credentials)) {
+        OutputFile.replace(target, unfinished -> copy(api, group, unfinished));
+        spec.commandLine()
+            .getOut()
+            .printf("Wrote %s: %,d bytes from %s%n", target, Files.size(target), pod.name());
+        return 0;
+      } catch (CommandFailure e) { // a member may have failed, or lack the space for a snapshot
+        spec.commandLine().getErr().println(e.getMessage());
+      } catch (IOException e) {
+        throw CommandFailure.cannotWrite(target, e);
+      }
+    }
+    throw new CommandFailure("No member of " + group.name() + " delivered a backup");
+  }
+
+  private static void copy(NodeApi api, Group group, Path file) throws IOException {
+    try (OutputStream out = Files.newOutputStream(file)) {
+      api.backup(group.groupId(), group.uid(), out);
     }
   }
 }

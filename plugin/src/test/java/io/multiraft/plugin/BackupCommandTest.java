@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupCommandTest {
   private static final String ROUTE = "/v1/groups/7/backup";
+  private static final FakeCluster.Problem FULL =
+      new FakeCluster.Problem(507, "urn:multiraft:no-space", "The disk is full");
 
   @TempDir private Path directory;
   @TempDir private Path backups;
@@ -22,7 +24,8 @@ class BackupCommandTest {
   @BeforeEach
   void start() throws IOException {
     cluster = new FakeCluster(directory, List.of("team-a"));
-    cluster.replaceInResources("\"groupId\"", "\"members\":[{\"node\":\"demo-0\"}],\"groupId\"");
+    cluster.replaceInResources(
+        "\"groupId\"", "\"members\":[{\"node\":\"demo-0\"},{\"node\":\"demo-2\"}],\"groupId\"");
     cluster.serve(0, ROUTE, count -> 42);
   }
 
@@ -72,5 +75,30 @@ class BackupCommandTest {
   void saysWhyItCannotWrite() {
     Path file = backups.resolve("missing/team-a.backup");
     assertThat(backUpTo(file).err()).isEqualTo("Cannot write " + file + ": no such directory\n");
+  }
+
+  @Test
+  void asksTheNextMemberIfOneRefuses() {
+    cluster.serve(0, ROUTE, count -> FULL);
+    cluster.serve(2, ROUTE, count -> 43);
+    Path file = backups.resolve("team-a.backup");
+    FakeCluster.Result result = backUpTo(file);
+    assertThat(result.exitCode()).isZero();
+    assertThat(result.err()).startsWith("demo-0 refused the request: The disk is full");
+    assertThat(result.out()).endsWith("2 bytes from demo-2\n");
+    assertThat(file).hasContent("43");
+  }
+
+  @Test
+  void keepsTheOldFileIfAllMembersRefuse() throws IOException {
+    cluster.serve(0, ROUTE, count -> FULL);
+    cluster.serve(2, ROUTE, count -> FULL);
+    Path file = Files.writeString(backups.resolve("team-a.backup"), "older");
+    FakeCluster.Result result = backUpTo(file);
+    assertThat(result.exitCode()).isOne();
+    assertThat(result.err())
+        .contains("demo-0 refused", "demo-2 refused")
+        .endsWith("No member of team-a delivered a backup\n");
+    assertThat(file).hasContent("older");
   }
 }
