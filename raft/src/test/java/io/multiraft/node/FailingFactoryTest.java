@@ -4,10 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.multiraft.node.group.StateMachineFactory;
+import io.multiraft.node.raft.NodeRef;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,6 +58,43 @@ class FailingFactoryTest {
     get(node.removeGroup(1));
     restart();
     assertThat(node.launcher().groupsWithoutStateMachine()).isEmpty();
+  }
+
+  /** As when the native library of a database is missing. */
+  @Test
+  void errorOfAFactoryDoesNotStopTheNode() throws Exception {
+    CompletableFuture<GroupMember> added =
+        node.addGroup(
+            1,
+            id -> {
+              throw new UnsatisfiedLinkError("no library");
+            },
+            members);
+    assertThatThrownBy(() -> get(added)).hasRootCauseMessage("no library");
+    get(add().append("a".getBytes(UTF_8)));
+  }
+
+  @Test
+  void groupCanBeRemovedAfterItsRecoveryHasFailed() throws Exception {
+    AtomicBoolean first = new AtomicBoolean(true);
+    StateMachineFactory once =
+        id -> {
+          if (!first.getAndSet(false)) {
+            throw new IllegalStateException("not again");
+          }
+          return new CounterMachine();
+        };
+    NodeRef lost = new NodeRef(2, new UUID(0, 2));
+    List<RaftMember> two =
+        List.of(members.get(0), RaftMember.of(2, "127.0.0.1:" + FreePorts.next()).on(lost));
+    GroupStatus status = get(node.addGroup(1, once, two)).server().status();
+    CompletableFuture<Void> recovered =
+        node.launcher()
+            .groups()
+            .recoverFromLocalReplica(1, status.uid(), status.configurationIndex());
+    assertThatThrownBy(() -> get(recovered)).hasRootCauseMessage("not again");
+    get(node.removeGroup(1));
+    assertThat(node.launcher().statuses()).isEmpty();
   }
 
   private void restart() throws Exception {

@@ -9,6 +9,7 @@ import io.multiraft.node.group.ChangeFeed;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
+import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.quiesce.RefusedNode;
 import io.multiraft.node.group.replica.Replica;
@@ -147,8 +148,8 @@ public final class GroupManager {
         resume(spec.groupId());
       } catch (RefusedException e) {
         return CompletableFuture.completedFuture(new AddResult.Refused(e));
-      } catch (RuntimeException e) { // still create the others of the batch
-        return CompletableFuture.failedFuture(e);
+      } catch (Throwable e) { // still create the others of the batch
+        return CompletableFuture.failedFuture(FatalErrors.rethrowIfFatal(e));
       }
       return CompletableFuture.completedFuture(new AddResult.Existing(spec.groupId()));
     }

@@ -2,6 +2,7 @@ package io.multiraft.node.group.manager;
 
 import io.multiraft.node.group.AddResult;
 import io.multiraft.node.group.GroupSpec;
+import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.replica.Replica;
 import io.multiraft.node.group.replica.ReplicaContext;
@@ -192,7 +193,8 @@ final class ReplicaStarter {
               run(spec, serverId, groupLog.hardState(), beginning, groupLog);
               registry.release(spec.groupId(), claimed);
             }
-          } catch (RuntimeException e) { // still start the others of the batch
+          } catch (Throwable e) { // still start the others of the batch
+            FatalErrors.rethrowIfFatal(e);
             LOG.error("Failed to start group {}; it waits to be added again", spec.groupId(), e);
             synchronized (registry) {
               addWaiting(

@@ -2,6 +2,7 @@ package io.multiraft.node.group.manager;
 
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
+import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.group.replica.Replica;
 import io.multiraft.node.group.replica.ReplicaContext;
 import io.multiraft.node.group.replica.ReplicaLifecycle.SoleMember;
@@ -97,8 +98,13 @@ final class UnsafeRecovery {
   }
 
   private void restartAlone(Replica before, CompletableFuture<Void> done) {
-    synchronized (registry) {
-      starter.restart(before);
+    try {
+      synchronized (registry) {
+        starter.restart(before);
+      }
+    } catch (Throwable e) { // of the program's factory
+      done.completeExceptionally(FatalErrors.rethrowIfFatal(e));
+      return;
     }
     LOG.warn(
         "Restarted {} with server {} as its only member, as requested", before, before.serverId());
