@@ -36,32 +36,39 @@ public final class CustomLogStorage implements MemberLog {
   }
 
   /**
-   * Opens the storage of a group. Blocks.
+   * Opens the storage of a group, and closes it again if it is refused. Blocks.
    *
    * @param used whether the group already exists and has used the storage before
    * @throws IOException if the storage belongs to another group, or is empty although it was used
    */
   public static CustomLogStorage open(LogStorage storage, int groupId, String uid, boolean used)
       throws IOException {
-    CustomLogCodec codec = new CustomLogCodec(groupId, uid);
     Optional<LogStorage.Contents> contents = storage.open();
     CustomLogStorage log =
-        new CustomLogStorage(codec, new CustomLogWriter(storage, "log-of-group-" + groupId));
-    if (contents.isPresent()) {
-      log.load(contents.get());
-    } else if (used) {
-      throw new IOException(
-          "the storage of group %d has lost its log: remove the group from this node and join"
-                  .formatted(groupId)
-              + " as a new member");
-    } else {
-      storage.write(log.batch(1));
+        new CustomLogStorage(
+            new CustomLogCodec(groupId, uid),
+            new CustomLogWriter(storage, "log-of-group-" + groupId));
+    try {
+      if (contents.isPresent()) {
+        log.load(contents.get());
+      } else if (used) {
+        throw new IOException(
+            "the storage of group %d has lost its log: remove the group from this node and join"
+                    .formatted(groupId)
+                + " as a new member");
+      } else {
+        storage.write(log.batch(1));
+      }
+      boolean untouched = log.hardState.equals(HardState.INITIAL) && log.lastIndex() == 0;
+      if (!used && !untouched) {
+        throw new IOException("the storage of new group " + groupId + " is not empty");
+      }
+      return log;
+    } catch (IOException | RuntimeException refused) {
+      try (storage) { // keeps the reason if closing fails, too
+        throw refused;
+      }
     }
-    boolean untouched = log.hardState.equals(HardState.INITIAL) && log.lastIndex() == 0;
-    if (!used && !untouched) {
-      throw new IOException("the storage of new group " + groupId + " is not empty");
-    }
-    return log;
   }
 
   private void load(LogStorage.Contents contents) throws IOException {

@@ -25,6 +25,7 @@ class CustomLogStorageTest {
   /** Keeps the result of all batches in memory. */
   private static class Stored implements LogStorage {
     Contents contents;
+    int closes;
 
     @Override
     public Optional<Contents> open() {
@@ -46,7 +47,9 @@ class CustomLogStorageTest {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+      closes++;
+    }
   }
 
   private static LogStorage.Batch batch(int state, long keep, long from, int... entries) {
@@ -183,5 +186,6 @@ class CustomLogStorageTest {
     assertThatThrownBy(() -> CustomLogStorage.open(stored, 7, "uid", true))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("storage has entries up to 0");
+    assertThat(stored.closes).as("one for each refusal").isEqualTo(5);
   }
 }
