@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /**
  * Runs a node in the program's own process, with any number of Raft groups behind one port.
@@ -55,15 +57,19 @@ public final class RaftLauncher implements AutoCloseable {
   /** Null until it is needed. */
   private PortServiceProvider provider;
 
-  /** Pending calls of {@link #addGroup}. */
-  private final Map<Integer, CompletableFuture<RaftServer>> additions = new ConcurrentHashMap<>();
+  /**
+   * A pending call of {@link #addGroup}.
+   *
+   * @param abort completes with the reason once the call must no longer wait for other nodes
+   */
+  private record Addition(
+      CompletableFuture<RaftServer> result, CompletableFuture<RuntimeException> abort) {}
+
+  private final Map<Integer, Addition> additions = new ConcurrentHashMap<>();
 
   private final MembershipUpdates membershipUpdates = new MembershipUpdates(this::askPeer);
 
   private final PeerQueries peerQueries = new PeerQueries(this::askPeer);
-
-  /** Pending queries for the nodes of other members. */
-  private final Map<Integer, CompletableFuture<?>> discoveries = new ConcurrentHashMap<>();
 
   /** Why no more groups can be created or changed; empty while they can. */
   private volatile Optional<RaftException> ended = Optional.empty();
@@ -91,7 +97,7 @@ public final class RaftLauncher implements AutoCloseable {
   private void endDiscoveries(String why) {
     RaftException stopped = new RaftException(RaftException.Reason.STOPPED, why);
     ended = Optional.of(stopped);
-    discoveries.values().forEach(discovery -> discovery.completeExceptionally(stopped));
+    additions.values().forEach(addition -> addition.abort().complete(stopped));
   }
 
   private NodeServices services(LaunchOptions options) throws IOException {
@@ -160,7 +166,7 @@ public final class RaftLauncher implements AutoCloseable {
     try {
       launcher
           .addGroup(groupId, stateMachines, members, options)
-          .get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+          .get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
       running = true;
       return launcher;
     } catch (ExecutionException e) {
@@ -205,32 +211,54 @@ public final class RaftLauncher implements AutoCloseable {
       StateMachineFactory stateMachines,
       List<RaftMember> members,
       GroupOptions options) {
-    if (!factories.register(groupId, stateMachines)) {
-      return CompletableFuture.failedFuture(
-          new RefusedException(
-              Refusal.RUNS_ALREADY, "group " + groupId + " is already running or being created"));
+    Objects.requireNonNull(stateMachines, "stateMachines");
+    Objects.requireNonNull(options, "options");
+    Addition addition = new Addition(new CompletableFuture<>(), new CompletableFuture<>());
+    if (additions.putIfAbsent(groupId, addition) != null) {
+      return runsAlready(groupId);
     }
-    CompletableFuture<RaftServer> added =
-        node.groups()
-            .start(
-                groupId,
-                options.uid(),
-                options.logStorage(),
-                () -> newGroup(groupId, members, options))
-            .whenComplete(
-                (server, failure) -> {
-                  discoveries.remove(groupId);
-                  if (failure != null) {
-                    factories.unregister(groupId);
-                  }
-                });
-    additions.put(groupId, added);
-    added.whenComplete((server, failure) -> additions.remove(groupId, added));
-    return added.copy(); // if the caller cancels the copy, the group is created all the same
+    ended.ifPresent(addition.abort()::complete);
+    start(groupId, stateMachines, options, () -> newGroup(groupId, members, options, addition))
+        .whenComplete(
+            (server, failure) -> {
+              additions.remove(groupId); // first, since the caller may try again at once
+              if (failure == null) {
+                addition.result().complete(server);
+              } else {
+                addition.result().completeExceptionally(failure);
+              }
+            });
+    return addition.result().copy(); // if the caller cancels the copy, the group is created anyway
+  }
+
+  private CompletableFuture<RaftServer> start(
+      int groupId,
+      StateMachineFactory stateMachines,
+      GroupOptions options,
+      Supplier<CompletableFuture<GroupSpec>> newGroup) {
+    // A member that was removed through the admin API has left its factory behind.
+    if (factories.isRegistered(groupId) && node.groups().status(groupId).isPresent()) {
+      return runsAlready(groupId);
+    }
+    factories.register(groupId, stateMachines);
+    return node.groups()
+        .start(groupId, options.uid(), options.logStorage(), newGroup)
+        .whenComplete(
+            (server, failure) -> {
+              if (failure != null) {
+                factories.unregister(groupId);
+              }
+            });
+  }
+
+  private static CompletableFuture<RaftServer> runsAlready(int groupId) {
+    return CompletableFuture.failedFuture(
+        new RefusedException(
+            Refusal.RUNS_ALREADY, "group " + groupId + " is already running or being created"));
   }
 
   private CompletableFuture<GroupSpec> newGroup(
-      int groupId, List<RaftMember> members, GroupOptions options) {
+      int groupId, List<RaftMember> members, GroupOptions options, Addition addition) {
     if (options.isOfOtherGroup(groupId)) {
       return CompletableFuture.failedFuture(
           new RefusedException(
@@ -239,8 +267,7 @@ public final class RaftLauncher implements AutoCloseable {
                   .formatted(options.uid(), groupId, groupId)));
     }
     CompletableFuture<List<ServerConfig>> located = resolveMembers(groupId, members, options);
-    discoveries.put(groupId, located);
-    ended.ifPresent(located::completeExceptionally);
+    addition.abort().thenAccept(located::completeExceptionally);
     return located.thenApply(
         known ->
             new GroupSpec(
@@ -294,17 +321,20 @@ public final class RaftLauncher implements AutoCloseable {
    *     other nodes fails
    */
   public CompletableFuture<Void> removeGroup(int groupId) {
-    CompletableFuture<?> query = discoveries.get(groupId);
-    if (query != null) {
-      query.completeExceptionally(
-          new RefusedException(
-              Refusal.REMOVED_GROUP,
-              "group " + groupId + " was removed while it was being created"));
+    Addition addition = additions.get(groupId);
+    if (addition == null) {
+      return removeNow(groupId);
     }
-    CompletableFuture<RaftServer> added = additions.get(groupId);
-    return added == null
-        ? removeNow(groupId)
-        : added.handle((server, failure) -> removeNow(groupId)).thenCompose(removed -> removed);
+    addition
+        .abort()
+        .complete(
+            new RefusedException(
+                Refusal.REMOVED_GROUP,
+                "group " + groupId + " was removed while it was being created"));
+    return addition
+        .result()
+        .handle((server, failure) -> removeNow(groupId))
+        .thenCompose(removed -> removed);
   }
 
   private CompletableFuture<Void> removeNow(int groupId) {
@@ -409,7 +439,7 @@ public final class RaftLauncher implements AutoCloseable {
    */
   public void shutdown(Duration timeout) {
     endDiscoveries("the node was closed");
-    node.shutdown(timeout.toMillis());
+    node.shutdown(TimeUnit.MILLISECONDS.convert(timeout));
   }
 
   /** Shuts the node down within {@link NodeConfig#shutdownTimeoutMillis}. */

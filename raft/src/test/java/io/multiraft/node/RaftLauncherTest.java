@@ -2,6 +2,7 @@ package io.multiraft.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.node.group.Refusal;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -283,6 +285,67 @@ class RaftLauncherTest {
         first.addGroup(1, id -> new CounterMachine(), nodes.members(), GroupOptions.of(1));
     get(first.removeGroup(1));
     assertRefused(added, Refusal.REMOVED_GROUP);
+  }
+
+  @Test
+  void removalCancelsCreationThatStillOpensItsStorage() throws Exception {
+    start(config -> config);
+    nodes.stop(2);
+    CompletableFuture<Optional<LogStorage.Contents>> opened = new CompletableFuture<>();
+    LogStorage slow =
+        new LogStorage() {
+          @Override
+          public Optional<Contents> open() {
+            return opened.join();
+          }
+
+          @Override
+          public void write(Batch batch) {}
+
+          @Override
+          public void close() {}
+        };
+    RaftLauncher first = nodes.get(1);
+    CompletableFuture<RaftServer> added =
+        first.addGroup(
+            1,
+            id -> new CounterMachine(),
+            nodes.members(),
+            GroupOptions.of(1).withLogStorage(slow));
+    CompletableFuture<Void> removed = first.removeGroup(1);
+    opened.complete(Optional.empty());
+    get(removed);
+    assertRefused(added, Refusal.REMOVED_GROUP);
+  }
+
+  @Test
+  void memberThatTheAdminApiRemovedCanJoinAgain() throws Exception {
+    start(config -> config);
+    RaftLauncher first = nodes.get(1);
+    List<RaftMember> members = nodes.members();
+    CompletableFuture<RaftServer> added =
+        first.addGroup(1, id -> new CounterMachine(), members, GroupOptions.of(1));
+    get(nodes.get(2).addGroup(1, id -> new CounterMachine(), members, GroupOptions.of(1)));
+    get(first.groups().remove(1, get(added).status().uid(), OptionalInt.of(1)));
+    RaftServer again =
+        get(
+            first.addGroup(
+                1,
+                id -> new CounterMachine(),
+                members.subList(1, 2),
+                GroupOptions.of(1).joiningAs(9)));
+    assertThat(again.status().serverId()).isEqualTo(9);
+  }
+
+  @Test
+  void nullArgumentsDoNotFailTheMember() throws Exception {
+    start(config -> config);
+    List<RaftMember> alone = nodes.members().subList(0, 1);
+    RaftServer server =
+        get(nodes.get(1).addGroup(1, id -> new CounterMachine(), alone, GroupOptions.of(1)));
+    assertThatNullPointerException().isThrownBy(() -> server.transferLeadership(null));
+    assertThatNullPointerException().isThrownBy(() -> server.changeMembership(0, null));
+    get(server.readBarrier());
   }
 
   @Test

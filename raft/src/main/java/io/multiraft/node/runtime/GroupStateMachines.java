@@ -19,9 +19,13 @@ public final class GroupStateMachines implements StateMachineFactory {
     this.defaultFactory = common;
   }
 
-  /** Registers a group's factory; returns false if it already has one. */
-  public boolean register(int groupId, StateMachineFactory factory) {
-    return factories.putIfAbsent(groupId, factory) == null;
+  public void register(int groupId, StateMachineFactory factory) {
+    factories.put(groupId, factory);
+  }
+
+  /** Whether the group has a factory of its own. */
+  public boolean isRegistered(int groupId) {
+    return factories.containsKey(groupId);
   }
 
   public void unregister(int groupId) {

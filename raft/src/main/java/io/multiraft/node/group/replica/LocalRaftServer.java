@@ -7,6 +7,7 @@ import io.multiraft.node.group.loop.ReplicaExecutor;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.raft.MembershipChange;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -129,6 +130,8 @@ public final class LocalRaftServer implements RaftServer {
 
   @Override
   public CompletableFuture<Integer> transferLeadership(OptionalInt targetServerId) {
+    Objects.requireNonNull(
+        targetServerId, "targetServerId"); // on the loop it would fail the member
     CompletableFuture<Integer> done = new CompletableFuture<>();
     long timeoutNanos = 3 * context.limits().raft().electionTimeoutNanos();
     executor.call(
@@ -140,6 +143,7 @@ public final class LocalRaftServer implements RaftServer {
   @Override
   public CompletableFuture<Long> changeMembership(
       long expectedConfigurationIndex, MembershipChange change) {
+    Objects.requireNonNull(change, "change");
     CompletableFuture<Long> done = new CompletableFuture<>();
     long deadlineNanos = deadlineNanos();
     executor.call(
