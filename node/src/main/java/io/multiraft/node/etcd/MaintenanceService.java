@@ -229,7 +229,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         calls.answerWrite(
             observer,
             Caller.current().appendForAnyUser(group, new KvCommand.SpaceAlarm(raised)),
-            result -> alarms(group, KvResult.decodeNumbers(result, 1)[0] != 0));
+            result -> {
+              boolean changed = KvResult.decodeNumbers(result, 1)[0] != 0;
+              return alarms(group, raised || changed);
+            });
       }
       case UNRECOGNIZED ->
           observer.onError(

@@ -11,6 +11,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -26,6 +27,9 @@ final class AuthRecord {
   private static final int OPTIONS_FIELD = 4;
 
   private static final int NO_PASSWORD_FIELD = 1;
+
+  /** Not a bcrypt hash, so no password matches it. */
+  private static final ByteString UNUSABLE_HASH = ByteString.copyFromUtf8("*");
 
   private AuthRecord() {}
 
@@ -107,12 +111,28 @@ final class AuthRecord {
         credentialsRevision);
   }
 
+  /**
+   * Parses a user of an etcd database. There an empty hash may be replaced later; here it stands
+   * for {@code no_password}, which is for ever.
+   */
   static User parseUser(byte[] bytes) throws IOException {
     try {
-      return User.parseFrom(bytes);
+      User user = User.parseFrom(bytes);
+      return user.getPassword().isEmpty() && !hasNoPasswordOption(user)
+          ? user.toBuilder().setPassword(UNUSABLE_HASH).build()
+          : user;
     } catch (InvalidProtocolBufferException e) {
       throw new IOException("damaged etcd database file: invalid user", e);
     }
+  }
+
+  private static boolean hasNoPasswordOption(User user) throws InvalidProtocolBufferException {
+    List<ByteString> options =
+        user.getUnknownFields().getField(OPTIONS_FIELD).getLengthDelimitedList();
+    return UnknownFieldSet.parseFrom(ByteString.copyFrom(options))
+        .getField(NO_PASSWORD_FIELD)
+        .getVarintList()
+        .contains(1L);
   }
 
   static Role parseRole(byte[] bytes) throws IOException {

@@ -8,12 +8,14 @@ import com.google.protobuf.MessageLite;
 import io.etcd.jetcd.api.AuthRoleAddRequest;
 import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
 import io.etcd.jetcd.api.AuthUserAddRequest;
+import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
 import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.User;
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.bolt.BoltEntry;
 import io.multiraft.node.bolt.BoltWriter;
@@ -180,9 +182,38 @@ class EtcdSnapshotTest {
     assertThat(back.auth().user("ann").orElseThrow().roles()).containsExactly("one");
     assertThat(back.auth().user("ann").orElseThrow().passwordHash().toStringUtf8())
         .isEqualTo("hash");
+    assertThat(back.auth().user("root").orElseThrow().passwordHash()).as("no_password").isEmpty();
     assertThat(back.auth().tokenKey())
         .as("tokens of the old store do not count")
         .isNotEqualTo(machine.auth().tokenKey());
+  }
+
+  /** etcd stores an empty hash when a password is changed to the empty one. */
+  @Test
+  void importedUserWithAnEmptyHashCanGetAPassword() throws Exception {
+    User user = User.newBuilder().setName(ByteString.copyFromUtf8("ann")).build();
+    BoltWriter database =
+        BoltWriter.plan(
+            buckets -> {
+              buckets.add(
+                  "authUsers",
+                  entries ->
+                      entries.accept(
+                          BoltEntry.of(user.getName().toByteArray(), user.toByteArray())));
+              buckets.add("key", entries -> {});
+              buckets.add("meta", entries -> {});
+            });
+    Path file = directory.resolve("users");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      database.writeTo(out);
+    }
+    KeyValueStateMachine store = EtcdFile.read(file);
+    change(
+        store,
+        AuthChange.USER_CHANGE_PASSWORD,
+        AuthUserChangePasswordRequest.newBuilder().setName("ann").setPassword("hash"));
+    assertThat(store.auth().user("ann").orElseThrow().passwordHash().toStringUtf8())
+        .isEqualTo("hash");
   }
 
   @Test

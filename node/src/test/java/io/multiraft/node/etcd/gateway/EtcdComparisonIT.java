@@ -130,6 +130,7 @@ class EtcdComparisonIT {
       maintenance/transfer-leadership {"targetID":"99"}
       maintenance/downgrade {"action":"VALIDATE","version":"3.5"}
       maintenance/alarm {"action":"ACTIVATE","memberID":"1","alarm":"NOSPACE"}
+      maintenance/alarm {"action":"ACTIVATE","memberID":"1","alarm":"NOSPACE"}
       maintenance/alarm {}
       kv/put {"key":'s/a'}
       maintenance/alarm {"action":"DEACTIVATE","memberID":"1","alarm":"NOSPACE"}
