@@ -19,6 +19,7 @@ import io.multiraft.node.wire.ResponseFrame;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -289,7 +290,7 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
                 notLed.size());
             Map<Integer, Long> terms = new HashMap<>();
             resting.forEach(each -> terms.put(each.groupId(), each.term()));
-            terms.keySet().retainAll(notLed);
+            terms.keySet().retainAll(new HashSet<>(notLed));
             of.forEachGroup(
                 LivenessListener.class, group -> group.onLeadershipsLost(node, terms), () -> {});
           }
