@@ -62,19 +62,8 @@ final class MemberRoutes {
   /**
    * Whether the change is already in effect. Then a repeated call succeeds whatever index it
    * expects.
-   *
-   * @throws ProblemException if it is only in the leader's log
    */
-  static boolean isDone(GroupStatus status, MembershipChange change) {
-    boolean shown = isShown(status, change);
-    if (shown && status.commitIndex() < status.configurationIndex()) {
-      throw new ProblemException(
-          409, "change-under-way", "the configuration is not committed yet; retry later");
-    }
-    return shown;
-  }
-
-  private static boolean isShown(GroupStatus status, MembershipChange change) {
+  private static boolean isDone(GroupStatus status, MembershipChange change) {
     Optional<ServerConfig> server =
         status.members().stream()
             .filter(member -> member.serverId() == change.serverId())

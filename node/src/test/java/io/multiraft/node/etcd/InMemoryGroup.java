@@ -59,8 +59,6 @@ public final class InMemoryGroup implements RaftServer {
   volatile Runnable onRead = () -> {};
 
   volatile boolean caughtUp = true;
-
-  public volatile long configurationIndex;
   volatile int appends;
 
   volatile Role role = Role.LEADER;
@@ -208,7 +206,7 @@ public final class InMemoryGroup implements RaftServer {
         leaderServerId,
         OptionalInt.of(1),
         caughtUp,
-        configurationIndex,
+        0,
         1,
         members,
         lastIndex,
