@@ -10,13 +10,28 @@ import java.util.List;
  * is full, it is written and the next level gets its first key.
  */
 final class TreeWriter {
-  /** A branch with a single page below would only make the tree higher. */
+  /** bbolt panics when it rebalances the only child of a branch. */
   private static final int MIN_BRANCH_ELEMENTS = 2;
 
   private static final class Level {
     private final List<BoltEntry> entries = new ArrayList<>();
     private int bytes = BoltFormat.HEADER_BYTES;
     private boolean split;
+
+    static int bytes(BoltEntry entry) {
+      return BoltFormat.LEAF_ELEMENT_BYTES + entry.bytes();
+    }
+
+    void add(BoltEntry entry) {
+      entries.add(entry);
+      bytes += bytes(entry);
+    }
+
+    BoltEntry removeLast() {
+      BoltEntry last = entries.remove(entries.size() - 1);
+      bytes -= bytes(last);
+      return last;
+    }
   }
 
   private final BoltWriter.PageSink sink;
@@ -46,14 +61,18 @@ final class TreeWriter {
       levels.add(new Level());
     }
     Level level = levels.get(height);
-    int elementBytes = BoltFormat.LEAF_ELEMENT_BYTES + entry.bytes();
-    boolean full = level.bytes + elementBytes > BoltWriter.PAGE_BYTES;
-    if (full && level.entries.size() >= (height == 0 ? 1 : MIN_BRANCH_ELEMENTS)) {
-      level.split = true;
-      flush(height);
+    if (level.bytes + Level.bytes(entry) > BoltWriter.PAGE_BYTES) {
+      if (height == 0 && !level.entries.isEmpty()) {
+        level.split = true;
+        flush(height);
+      } else if (level.entries.size() > MIN_BRANCH_ELEMENTS) {
+        level.split = true;
+        BoltEntry moved = level.removeLast(); // the new entry may be the last of its level
+        flush(height);
+        level.add(moved);
+      }
     }
-    level.entries.add(entry);
-    level.bytes += elementBytes;
+    level.add(entry);
   }
 
   /** Writes the page of a level, and adds it to the level above. */
