@@ -245,8 +245,12 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     }
   }
 
+  /** An interceptor may have closed the client's call, as for a request that has no room. */
   @Override
-  public void onComplete() {
+  public synchronized void onComplete() {
+    if (!ended) {
+      onCancel();
+    }
     unread.release();
   }
 

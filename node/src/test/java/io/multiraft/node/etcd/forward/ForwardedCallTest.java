@@ -173,6 +173,14 @@ class ForwardedCallTest {
 
   private static <Q, R> ForwardedCall<Q, R> forward(
       GroupLocator locator, IncomingCall<Q, R> client, Q request, Deadline deadline) {
+    ForwardedCall<Q, R> call = start(locator, client, deadline);
+    call.onMessage(request);
+    call.onHalfClose();
+    return call;
+  }
+
+  private static <Q, R> ForwardedCall<Q, R> start(
+      GroupLocator locator, IncomingCall<Q, R> client, Deadline deadline) {
     ForwardedCall<Q, R> call =
         new ForwardedCall<>(
             client,
@@ -182,8 +190,6 @@ class ForwardedCallTest {
             locator,
             Status.NOT_FOUND);
     call.start();
-    call.onMessage(request);
-    call.onHalfClose();
     return call;
   }
 
@@ -227,6 +233,25 @@ class ForwardedCallTest {
       assertThat(seen).containsExactly(LARGE_BYTES, Thread.currentThread(), false);
       assertThat(closedWithLock.get(1, TimeUnit.MINUTES)).isFalse();
       assertThat(client.closed.get().getCode()).isEqualTo(Status.Code.OK);
+    }
+  }
+
+  @Test
+  void callThatAnInterceptorHasClosedGoesNoFurther() throws Exception {
+    InMemoryGroup group = new InMemoryGroup(7, "team-a");
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      putLargeValue(locator, links);
+      // more than the streams of a connection, which would stay occupied
+      for (int i = 0; i < 1_100; i++) {
+        start(locator, new ClientPut(links), null).onComplete();
+      }
+
+      ClientPut next = new ClientPut(links);
+      forward(locator, next, PutRequest.newBuilder().setKey(KEY).build());
+
+      assertThat(next.closed.get(1, TimeUnit.MINUTES).getCode()).isEqualTo(Status.Code.OK);
     }
   }
 
