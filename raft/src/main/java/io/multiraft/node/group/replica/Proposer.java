@@ -47,6 +47,7 @@ final class Proposer implements ForwardedProposal.Listener {
   private final NuRaftLink link;
   private final ReplicaExecutor executor;
   private final AppliedState state;
+  private final ReplicaStatus status;
   private final boolean hasUrgentCommands;
   private final RefusedProposals refused;
   @Prefetched private final ProposalQueue queue;
@@ -64,7 +65,9 @@ final class Proposer implements ForwardedProposal.Listener {
       ReplicaContext context,
       NuRaftLink link,
       ReplicaExecutor executor,
-      AppliedState state) {
+      AppliedState state,
+      ReplicaStatus status) {
+    this.status = status;
     this.group = group;
     this.core = core;
     this.context = context;
@@ -141,7 +144,8 @@ final class Proposer implements ForwardedProposal.Listener {
       String why = "the state machine of " + group + " is stuck";
       return refuse(Cause.STATE_MACHINE_STUCK, Reason.OVERLOADED, why);
     }
-    if (context.log().isLowOnSpace()) {
+    // Leases must not expire for the disk of a follower, which only forwards their renewals.
+    if (context.log().isLowOnSpace() && (!urgent || status.isLeader())) {
       return refuse(Cause.DISK_FULL, Reason.NO_SPACE, "the disk of this node is nearly full");
     }
     long maxQueuedBytes = context.limits().maxQueuedBytes() + (urgent ? URGENT_EXTRA_BYTES : 0);

@@ -144,7 +144,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
             AppliedPosition.beginning(spec.initialConfig()),
             snapshot);
     state = new AppliedState(this, core, saved, loop, executor, context, this);
-    Proposer proposer = new Proposer(this, core, context, link, executor, state);
+    Proposer proposer = new Proposer(this, core, context, link, executor, state, status);
     QueryQueue queries = new QueryQueue(context.pools(), limits.maxQueryWorkers());
     calls = new PendingCalls(executor, core, log, proposer, queries);
     core.setStateMachineBehind(state.applier()::isBehind);
