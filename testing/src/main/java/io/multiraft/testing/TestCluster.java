@@ -3,11 +3,15 @@ package io.multiraft.testing;
 import io.multiraft.RaftGroup;
 import io.multiraft.node.GroupStatus;
 import io.multiraft.node.NodeConfig;
+import io.multiraft.node.RaftException;
+import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.client.typed.Scheduler;
 import io.multiraft.node.client.typed.TypedGroup;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.StateMachineFactory;
+import io.multiraft.node.machine.LevelRaise;
+import io.multiraft.node.machine.MemberChannel;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import java.io.IOException;
@@ -47,11 +51,13 @@ import java.util.function.UnaryOperator;
 public final class TestCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int POLL_MILLIS = 5;
+  private static final Scheduler SCHEDULER = Scheduler.on(ForkJoinPool.commonPool());
 
   private final History history = new History();
   private final ClusterNetwork network = new ClusterNetwork();
   private final Map<Integer, ClusterNode> nodes = new TreeMap<>();
   private final Map<Integer, GroupSpec> groups = new TreeMap<>();
+  private volatile boolean closed;
 
   private TestCluster(int size, UnaryOperator<NodeConfig.Builder> options) throws IOException {
     for (int id = 1; id <= size; id++) {
@@ -113,9 +119,27 @@ public final class TestCluster implements AutoCloseable {
     }
     added.forEach(future -> get(future)); // without the lock, which event loops take
 
-    return new TypedGroup(
-        new ClusterChannel(groupId, () -> anyMember(groupId)),
-        Scheduler.on(ForkJoinPool.commonPool()));
+    return new TypedGroup(channel(groupId), SCHEDULER);
+  }
+
+  /**
+   * Raises the level of a group, like {@link io.multiraft.node.GroupMember#raiseLevel}, and waits.
+   *
+   * @throws io.multiraft.node.client.RaftClientException if a member does not know the level or
+   *     does not answer
+   */
+  public void raiseLevel(int groupId, int level) {
+    get(LevelRaise.start(channel(groupId), SCHEDULER, level));
+  }
+
+  /** Sends each request through a node that runs then. */
+  private MemberChannel channel(int groupId) {
+    return new MemberChannel(
+        groupId,
+        () ->
+            anyMember(groupId)
+                .orElseThrow(() -> new RaftException(Reason.STOPPED, "no node is running")),
+        () -> closed);
   }
 
   private GroupSpec spec(int groupId) {
@@ -316,6 +340,7 @@ public final class TestCluster implements AutoCloseable {
   /** Stops all nodes, and deletes what they have stored. */
   @Override
   public void close() {
+    closed = true;
     List<ClusterNode> all;
     synchronized (this) {
       all = List.copyOf(nodes.values());

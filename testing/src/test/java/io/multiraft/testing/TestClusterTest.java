@@ -9,13 +9,18 @@ import io.multiraft.Codec;
 import io.multiraft.Command;
 import io.multiraft.Query;
 import io.multiraft.RaftGroup;
+import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.RaftServer;
+import io.multiraft.node.StateMachine;
 import io.multiraft.node.StateMachineBuilder;
+import io.multiraft.node.UrgentCommands;
 import io.multiraft.node.client.RaftClientException;
 import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.raft.Role;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +32,7 @@ class TestClusterTest {
   private static final StateMachineFactory COUNTERS =
       StateMachineBuilder.of(TreeMap<String, Long>::new)
           .on(ADD, (counts, name) -> counts.merge(name, 1L, Long::sum))
+          .on(ADD.since(2), (counts, name) -> counts.merge(name, 10L, Long::sum))
           .on(COUNT, (counts, name) -> counts.getOrDefault(name, 0L))
           .snapshot(Codec.map(STRING, LONG), TreeMap::new, TreeMap::putAll)
           .build();
@@ -109,18 +115,83 @@ class TestClusterTest {
       cluster.isolate(1);
       cluster.get(counters.write(ADD, "apples"));
       cluster.heal();
-      cluster.fillDisk(1);
-      RaftServer full = cluster.server(1, 1);
-      assertThatThrownBy(
-              () -> {
-                for (int i = 0; i < 1_000_000; i++) { // the space is checked every second
-                  cluster.get(full.append(new byte[1]));
-                }
-              })
-          .hasMessageContaining("nearly full");
+      fillDisk(cluster, 1);
 
       assertThat(cluster.get(counters.write(ADD, "apples"))).isEqualTo(2);
     }
+  }
+
+  @Test
+  void onlyALeaderWithAFullDiskRefusesUrgentCommands() {
+    try (TestCluster cluster = TestCluster.start(3)) {
+      cluster.addGroup(1, id -> new Renewals());
+      int leader = cluster.leader(1);
+      cluster.get(cluster.server(leader % 3 + 1, 1).readBarrier());
+      RaftServer follower = fillDisk(cluster, leader % 3 + 1);
+      assertThat(cluster.get(follower.append(Renewals.URGENT))).isEqualTo(Renewals.URGENT);
+      fillDisk(cluster, leader);
+      assertThatThrownBy(() -> cluster.get(follower.append(Renewals.URGENT)))
+          .hasMessageContaining("nearly full");
+    }
+  }
+
+  /** Returns the member of group 1 on this node, once it refuses ordinary commands. */
+  private static RaftServer fillDisk(TestCluster cluster, int node) {
+    cluster.fillDisk(node);
+    RaftServer full = cluster.server(node, 1);
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 1_000_000; i++) { // the space is checked every second
+                cluster.get(full.append(new byte[1]));
+              }
+            })
+        .hasMessageContaining("nearly full");
+    return full;
+  }
+
+  /** Has no state, and answers each command with itself. */
+  private static final class Renewals implements StateMachine, UrgentCommands {
+    static final byte[] URGENT = {1};
+
+    @Override
+    public boolean isUrgent(byte[] command) {
+      return Arrays.equals(command, URGENT);
+    }
+
+    @Override
+    public List<byte[]> apply(List<CommittedEntry> commands) {
+      return commands.stream().map(CommittedEntry::payload).toList();
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      throw new UnsupportedOperationException("the test is too short for one");
+    }
+
+    @Override
+    public void close() {}
+
+    @Override
+    public void restore(InputStream in) {}
+  }
+
+  @Test
+  void raisesTheLevelOfAGroup() {
+    try (TestCluster cluster = TestCluster.start(3)) {
+      RaftGroup counters = counters(cluster);
+      assertThat(cluster.get(counters.write(ADD, "apples"))).isEqualTo(1);
+      cluster.raiseLevel(1, 2);
+      assertThat(cluster.get(counters.write(ADD, "apples"))).isEqualTo(11);
+    }
+  }
+
+  @Test
+  void exactlyOnceGivesUpWhenTheClusterIsClosed() {
+    TestCluster cluster = TestCluster.start(1);
+    RaftGroup counters = cluster.addGroup(1, COUNTERS).exactlyOnce(Duration.ofDays(1));
+    cluster.close();
+    assertThatThrownBy(() -> cluster.get(counters.write(ADD, "apples")))
+        .isInstanceOf(RaftClientException.class);
   }
 
   @Test
