@@ -171,7 +171,7 @@ class RaftClientTest {
     nodes.addGroup(1, id -> new GroupUsageTest.Held(new CounterMachine(), open));
     nodes.awaitLeader(1);
     try (RaftClient bounded = RaftClient.connect(config().withMaxOutstanding(2, 100))) {
-      assertFails(bounded.append(1, new byte[101]), Kind.PASSING);
+      assertFails(bounded.append(1, new byte[101]), Kind.PERMANENT);
       List<CompletableFuture<byte[]>> three =
           IntStream.range(0, 3).mapToObj(i -> bounded.append(1, new byte[] {'x'})).toList();
       assertFails(three.get(2), Kind.PASSING);

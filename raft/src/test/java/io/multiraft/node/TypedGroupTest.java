@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.multiraft.Codec;
 import io.multiraft.Command;
 import io.multiraft.CommandRejectedException;
 import io.multiraft.Query;
@@ -95,6 +96,21 @@ class TypedGroupTest {
       group.add(get(member));
     }
     return group;
+  }
+
+  @Test
+  void errorOfAResultCodecFailsTheCall() throws Exception {
+    start(1);
+    Codec<Long> broken =
+        Codec.of(
+            LONG::write,
+            in -> {
+              throw new NoClassDefFoundError("com/example/Count");
+            });
+    assertThat(addGroup().get(0).write(Command.of(1, STRING, broken), "apples"))
+        .failsWithin(Duration.ofMinutes(1))
+        .withThrowableThat()
+        .withMessageContaining("executed, but the result is unreadable");
   }
 
   @Test

@@ -139,6 +139,11 @@ public final class RaftClient implements AutoCloseable {
   }
 
   private CompletableFuture<byte[]> submit(MessageType type, int groupId, byte[] payload) {
+    if (payload.length > config.maxOutstandingBytes()) {
+      String reason =
+          "the request exceeds the client's limit of " + config.maxOutstandingBytes() + " bytes";
+      return CompletableFuture.failedFuture(new RaftClientException(Kind.PERMANENT, reason));
+    }
     CompletableFuture<byte[]> result = closed ? null : outstanding.admit(payload.length);
     if (result == null) {
       String reason = closed ? "the client is closed" : "too many outstanding requests";

@@ -6,7 +6,6 @@ import io.multiraft.Codec;
 import io.multiraft.CommandRejectedException;
 import io.multiraft.node.client.RaftClientException;
 import io.multiraft.node.client.RaftClientException.Kind;
-import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -62,7 +61,7 @@ final class Answer<R> extends CompletableFuture<R> implements Runnable {
     R value;
     try {
       value = PayloadReader.read(result, 1, codec);
-    } catch (IOException | RuntimeException e) {
+    } catch (Throwable e) { // also Errors of the program's codec: nothing else would end the call
       RaftClientException unreadable =
           new RaftClientException(Kind.UNKNOWN_OUTCOME, "executed, but the result is unreadable");
       unreadable.initCause(e);
