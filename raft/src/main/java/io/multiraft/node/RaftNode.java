@@ -170,7 +170,8 @@ public final class RaftNode implements AutoCloseable {
 
   /**
    * Transfers leaderships to other nodes, stops, and waits for listeners, within {@link
-   * Builder#shutdownTimeout}. Pending and later calls of members fail. Further calls do nothing.
+   * Builder#shutdownTimeout}; state machines and log storages that hang add up to 25 s. Pending and
+   * later calls of members fail. Further calls do nothing.
    */
   @Override
   public void close() {
@@ -277,8 +278,8 @@ public final class RaftNode implements AutoCloseable {
     /**
      * Sets what to do when a sync of the log has failed or the JVM is broken. In any case the node
      * stops serving: its members fail, so that other nodes take over, and {@link RaftNode#failure},
-     * the probes and the log say why. The handler runs on the executor and may block, so it can
-     * close the node or end the process.
+     * the probes and the log say why. The handler runs on the executor and may block, so it can end
+     * the process or close the node; with listeners, closing needs another thread of the executor.
      */
     public Builder onFatal(Consumer<Throwable> handler) {
       onFatal = Objects.requireNonNull(handler, "handler");

@@ -326,6 +326,30 @@ class RaftNodeTest {
     assertThat(events).containsExactly("lost 1");
   }
 
+  /** As when all members fail with their node. */
+  @Test
+  void listenersOfTwoGroupsCanBothCloseTheNode() throws Exception {
+    CountDownLatch added = new CountDownLatch(1);
+    CountDownLatch elected = new CountDownLatch(2);
+    CountDownLatch closed = new CountDownLatch(2);
+    GroupListener closing =
+        new GroupListener() {
+          @Override
+          public void leaderElected(GroupMember here, long term) {
+            elected.countDown();
+            awaitUninterruptibly(elected);
+            awaitUninterruptibly(added);
+            nodes.get(0).close();
+            closed.countDown();
+          }
+        };
+    start(1, node -> node.listener(closing).shutdownTimeout(Duration.ofMinutes(2)));
+    addGroup(1);
+    addGroup(2);
+    added.countDown();
+    assertThat(closed.await(60, TimeUnit.SECONDS)).isTrue();
+  }
+
   @Test
   void programsRegistryHasTheNodesMetersUntilItIsClosed() throws Exception {
     MeterRegistry registry = new SimpleMeterRegistry();

@@ -86,8 +86,8 @@ public final class GroupEvents {
   }
 
   /**
-   * Reports the leaderships that end with the node, and waits for the listeners unless one of them
-   * is the caller.
+   * Reports the leaderships that end with the node, and waits for the listeners other than the
+   * caller.
    *
    * @param timeoutNanos how long to wait
    */
@@ -95,13 +95,16 @@ public final class GroupEvents {
     groups.feed().removeListener(onChange);
     List<Delivery> last;
     synchronized (this) {
-      closed = true;
       last = List.copyOf(deliveries.values());
+      if (closed && last.stream().anyMatch(Delivery::isCaller)) {
+        return; // the first caller waits for this listener
+      }
+      closed = true;
     }
     last.forEach(Delivery::end);
     CompletableFuture<?>[] ended =
         last.stream()
-            .filter(delivery -> delivery.thread != Thread.currentThread())
+            .filter(delivery -> !delivery.isCaller())
             .map(delivery -> delivery.ended)
             .toArray(CompletableFuture[]::new);
     try {
@@ -127,6 +130,10 @@ public final class GroupEvents {
     Delivery(int groupId) {
       this.groupId = groupId;
       this.events = new MemberEvents(members.apply(groupId), listeners);
+    }
+
+    boolean isCaller() {
+      return thread == Thread.currentThread();
     }
 
     void end() {
