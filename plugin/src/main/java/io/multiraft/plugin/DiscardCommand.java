@@ -46,7 +46,7 @@ final class DiscardCommand implements Runnable {
 
   @Option(
       names = "--retained",
-      description = "Include groups that were deleted with deletionPolicy Retain.")
+      description = "Include groups that were created or deleted with deletionPolicy Retain.")
   private boolean retained;
 
   @Option(

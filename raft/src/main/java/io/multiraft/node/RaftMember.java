@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  * @param endpoint {@code host:port} of the member's node
  * @param node the node's id and incarnation ({@link RaftLauncher#self}); if empty, the launcher
  *     queries the node
- * @param priority the election priority, 0 for never
+ * @param priority the election priority; with 0 it leads only if nobody else can
  */
 public record RaftMember(int serverId, String endpoint, Optional<NodeRef> node, int priority) {
   public RaftMember {
@@ -41,7 +41,7 @@ public record RaftMember(int serverId, String endpoint, Optional<NodeRef> node, 
     return new RaftMember(serverId, endpoint, Optional.of(known), priority);
   }
 
-  /** Returns a copy with this election priority, 0 for never. */
+  /** Returns a copy with this election priority; with 0 it leads only if nobody else can. */
   public RaftMember withPriority(int other) {
     return new RaftMember(serverId, endpoint, node, other);
   }

@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param aux node id and incarnation of the node for a Multiraft member, see {@link NodeRef}
  * @param learner receives the log, does not vote
  * @param newJoiner set by NuRaft servers for a member that is still catching up
- * @param priority of becoming leader, 0 for never, 1 by default
+ * @param priority of becoming leader, 1 by default; with 0 only if nobody else can
  */
 public record ServerConfig(
     int serverId,
