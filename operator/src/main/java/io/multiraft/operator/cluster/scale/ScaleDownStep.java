@@ -24,6 +24,7 @@ import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -116,15 +117,17 @@ public final class ScaleDownStep {
         named,
         surplus,
         returning,
-        surplus.isEmpty() ? List.of() : tooLarge(key, wanted, views),
+        surplus.isEmpty() ? List.of() : tooLarge(key, cluster, wanted, views),
         othersInSight && RETAIN.equals(settings.storage().whenScaled()));
   }
 
-  private List<String> tooLarge(ClusterKey key, int wanted, List<NodeView> views) {
+  private List<String> tooLarge(
+      ClusterKey key, RaftCluster cluster, int wanted, List<NodeView> views) {
     Set<String> names = new TreeSet<>(tenants.needingMoreThan(key, wanted));
     for (NodeView view : views) {
       view.groups().stream()
           .filter(group -> group.isRetained() && group.isLeader())
+          .filter(group -> isCurrent(cluster, view, group, views))
           .filter(group -> odd(group.members().size()) > wanted)
           .forEach(group -> names.add(name(group)));
     }
@@ -187,16 +190,18 @@ public final class ScaleDownStep {
         views.stream()
             .flatMap(
                 view ->
-                    view.groups().stream()
-                        .filter(
-                            group ->
-                                view.isPresent()
-                                    || !(isGone(cluster, group) || isSuperseded(group, views))))
+                    view.groups().stream().filter(group -> isCurrent(cluster, view, group, views)))
             .filter(group -> group.members().stream().anyMatch(one -> one.nodeId() == nodeId))
             .map(group -> GroupLists.withId(name(group), group.groupId()));
     return new ArrayList<>(
         Stream.concat(shown, tenants.withMemberOn(key, nodeId).stream())
             .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  /** What an unreachable node showed last counts until something newer is known. */
+  private boolean isCurrent(
+      RaftCluster cluster, NodeView view, GroupDocument group, List<NodeView> views) {
+    return view.isPresent() || !(isGone(cluster, group) || isSuperseded(group, views));
   }
 
   private boolean isGone(RaftCluster cluster, GroupDocument group) {
@@ -212,8 +217,14 @@ public final class ScaleDownStep {
     return views.stream()
         .filter(NodeView::isSynced)
         .flatMap(view -> view.group(last.groupId()).stream())
-        .filter(shown -> shown.isLeader() && shown.resourceUid().equals(last.resourceUid()))
+        .filter(shown -> shown.isLeader() && isSameGroup(shown, last))
         .anyMatch(leader -> leader.configurationIndex() > last.configurationIndex());
+  }
+
+  /** An adoption changes the uid. A node's disk never has two groups with one id. */
+  private static boolean isSameGroup(GroupDocument one, GroupDocument other) {
+    return one.resourceUid().equals(other.resourceUid())
+        || !Collections.disjoint(one.members(), other.members());
   }
 
   private static String name(GroupDocument group) {

@@ -38,8 +38,14 @@ class ScaleDownStepTest {
   }
 
   @Test
+  void removesADeadNodeWhoseGroupWasAdoptedAndRepaired() throws Exception {
+    GroupDocument last = group(7, "retained:u7", "LEADER", 1, 1, 2, 3, 4, 5);
+    assertThat(advance(last, group(7, "u8", "LEADER", 9, 1, 2, 3)).replicas()).isEqualTo(3);
+  }
+
+  @Test
   void doesNotWaitForAGroupThatIsDiscarded() throws Exception {
-    GroupDocument last = group(9, "retained:u9", "LEADER", 1, 4);
+    GroupDocument last = group(9, "retained:u9", "LEADER", 1, 1, 2, 3, 4, 5);
     assertThat(advance(last, group(8, "u8", "LEADER", 9, 1)).replicas()).isEqualTo(3);
   }
 
