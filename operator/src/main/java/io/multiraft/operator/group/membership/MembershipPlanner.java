@@ -383,17 +383,27 @@ final class MembershipPlanner {
                       .thenComparing(Seat::serverId));
     }
     if (out.isEmpty() && voters > now.wantedVoters()) {
-      DomainCounts counts = VoterSpread.counts(now);
-      out =
-          now.seats().stream()
-              .filter(seat -> seat.voter() && !seat.leader())
-              .max(
-                  Comparator.comparing((Seat seat) -> seat.health() == Health.AWAY)
-                      .thenComparing(seat -> !seat.caughtUp())
-                      .thenComparing(seat -> counts.around(seat.location()), Arrays::compare)
-                      .thenComparing(Seat::serverId));
+      out = surplusVoter(now, voters);
     }
     return out.map(seat -> new Step.Remove(seat.serverId(), seat.nodeId()));
+  }
+
+  /**
+   * A voter that is behind goes before one in a crowded place only if commits would wait for it
+   * otherwise: it may have just been added for a better spread.
+   */
+  private static Optional<Seat> surplusVoter(Situation now, long voters) {
+    DomainCounts counts = VoterSpread.counts(now);
+    long caughtUp = count(now, seat -> seat.voter() && (seat.leader() || seat.caughtUp()));
+    boolean allAreNeeded = caughtUp - 1 <= (voters - 1) / 2;
+    return now.seats().stream()
+        .filter(seat -> seat.voter() && !seat.leader())
+        .max(
+            Comparator.comparing((Seat seat) -> seat.health() == Health.AWAY)
+                .thenComparing(seat -> allAreNeeded && !seat.caughtUp())
+                .thenComparing(seat -> counts.around(seat.location()), Arrays::compare)
+                .thenComparing(seat -> !seat.caughtUp())
+                .thenComparing(Seat::serverId));
   }
 
   /** All members are there; one that was begun is not needed any more. */

@@ -357,6 +357,18 @@ class MembershipPlannerTest {
         .isEqualTo(new Step.Done());
   }
 
+  @Test
+  void keepsTheVoterThatWasAddedForTheSpreadWhileItIsBehind() {
+    Seat added = new Seat(4, 4, true, Health.HERE, false, false, false, at("c"));
+    Seat crowded = in("a", voter(3, Health.HERE));
+    assertThat(spread(List.of(in("a", LEADER), in("b", SECOND), crowded, added), List.of()))
+        .isEqualTo(new Step.Remove(3, 3));
+    Seat behind = new Seat(2, 2, true, Health.HERE, false, false, false, at("b"));
+    assertThat(spread(List.of(in("a", LEADER), behind, crowded, added), List.of()))
+        .as("nothing would be committed without the crowded one")
+        .isEqualTo(new Step.Remove(4, 4));
+  }
+
   /** Two levels: a zone, and a host within it. */
   @Test
   void votersSpreadByTheNextLevelWhereTheFirstLeavesAChoice() {
