@@ -1,6 +1,8 @@
 package io.multiraft.operator.observe;
 
 import io.multiraft.operator.admin.GroupDocument;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -13,7 +15,8 @@ import java.util.Map;
 public record NodeSnapshot(
     String podName, int nodeId, NodeView.Contact contact, Map<Integer, GroupDocument> groups) {
   public NodeSnapshot {
-    groups = Map.copyOf(groups);
+    // Map.copyOf probes linearly, which takes quadratic time for some runs of ids.
+    groups = Collections.unmodifiableMap(new HashMap<>(groups));
   }
 
   /** Whether the node is believed to be there: synced, or reconnecting for moments. */

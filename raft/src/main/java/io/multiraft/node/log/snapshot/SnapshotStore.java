@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -217,7 +218,7 @@ public final class SnapshotStore {
    */
   public void retain(Collection<Integer> groupIds) throws IOException {
     states.retain(groupIds);
-    Set<Integer> kept = Set.copyOf(groupIds);
+    Set<Integer> kept = new HashSet<>(groupIds);
     for (int groupId : byGroup.keySet()) {
       if (!kept.contains(groupId)) {
         delete(groupId);
