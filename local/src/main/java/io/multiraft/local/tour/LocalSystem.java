@@ -88,9 +88,11 @@ final class LocalSystem implements AutoCloseable {
         new LocalKubelet(client, children, program, new HostsFile(state.resolve("hosts")), state);
   }
 
-  /** Starts the operator as a process. */
+  /** Starts the operator as a process; after {@link #stopOperator}, with the same port. */
   synchronized void startOperator() throws IOException {
-    operatorPort = FreePorts.find(1).get(0);
+    if (operatorPort == 0) {
+      operatorPort = FreePorts.find(1).get(0);
+    }
     Map<String, String> environment = new TreeMap<>(System.getenv());
     environment.put("KUBECONFIG", controlPlane.kubeconfig().toString());
     environment.put("MULTIRAFT_NODE_IMAGE", NODE_IMAGE);
@@ -107,6 +109,12 @@ final class LocalSystem implements AutoCloseable {
                 operatorJar().toString()),
             environment,
             state.resolve("logs/operator.log"));
+  }
+
+  synchronized void stopOperator() {
+    if (operator != null) {
+      operator.stop(OPERATOR_GRACE_MILLIS);
+    }
   }
 
   private Path operatorJar() throws IOException {
@@ -201,9 +209,7 @@ final class LocalSystem implements AutoCloseable {
     if (forwarders != null) {
       forwarders.close();
     }
-    if (operator != null) {
-      operator.stop(OPERATOR_GRACE_MILLIS);
-    }
+    stopOperator();
     if (kubelet != null) {
       kubelet.close();
     }

@@ -37,6 +37,15 @@ final class ResourceUsage {
   }
 
   Reading read() throws IOException {
+    return new Reading(System.nanoTime(), processor(), calls());
+  }
+
+  /** Like {@link #read}, while the operator is stopped. */
+  Reading readWithoutOperator() {
+    return new Reading(System.nanoTime(), processor(), Map.of());
+  }
+
+  private Map<String, Duration> processor() {
     Map<String, Duration> processor = new TreeMap<>();
     for (Child child : children.running()) {
       child
@@ -45,7 +54,7 @@ final class ResourceUsage {
           .totalCpuDuration()
           .ifPresent(time -> processor.merge(child.name(), time, Duration::plus));
     }
-    return new Reading(System.nanoTime(), processor, calls());
+    return processor;
   }
 
   /** Calls by method, whether they succeeded or not. */

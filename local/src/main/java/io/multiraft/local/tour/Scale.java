@@ -28,6 +28,9 @@ public final class Scale implements Callable<Integer> {
       description = "Number of groups. Default: ${DEFAULT-VALUE}")
   private int groups;
 
+  @Option(names = "--services", description = "Gives each group a Service of its own.")
+  private boolean services;
+
   @Option(
       names = "--idle-seconds",
       defaultValue = "30",
@@ -76,7 +79,7 @@ public final class Scale implements Callable<Integer> {
         tour.installResources();
         tour.startOperator();
         String cluster = tour.makeCluster();
-        new ScaleMeasurement(system, children, console, cluster)
+        new ScaleMeasurement(system, children, console, cluster, services)
             .measure(groups, Duration.ofSeconds(idleSeconds));
         return 0;
       } finally {

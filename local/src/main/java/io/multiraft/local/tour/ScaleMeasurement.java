@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.multiraft.crds.ClusterRef;
 import io.multiraft.crds.Condition;
+import io.multiraft.crds.GroupService;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.crds.RaftGroupSpec;
 import io.multiraft.local.process.Children;
@@ -23,7 +24,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.IntConsumer;
 
-/** Creates many groups at once, leaves them idle, deletes them, and prints the cost of each. */
+/**
+ * Creates many groups at once, leaves them idle, restarts the operator, deletes the groups, and
+ * prints the cost of each.
+ */
 final class ScaleMeasurement {
   private static final String NAMESPACE = "default";
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
@@ -34,14 +38,19 @@ final class ScaleMeasurement {
   private static final int CREATORS = 8;
   private static final double NANOS_PER_SECOND = 1e9;
 
+  private final LocalSystem system;
   private final KubernetesClient client;
   private final Console console;
   private final String cluster;
+  private final boolean services;
   private final Waiting waiting;
   private final ResourceUsage usage;
 
-  ScaleMeasurement(LocalSystem system, Children children, Console console, String cluster)
+  ScaleMeasurement(
+      LocalSystem system, Children children, Console console, String cluster, boolean services)
       throws IOException {
+    this.system = system;
+    this.services = services;
     this.client = system.client();
     this.console = console;
     this.cluster = cluster;
@@ -68,11 +77,22 @@ final class ScaleMeasurement {
       Thread.sleep(idle.toMillis());
       console.plain(usage.shareSince(idleStart));
 
+      console.step("Restarting the operator, and creating one more group");
+      system.stopOperator();
+      before = usage.readWithoutOperator();
+      begun = System.nanoTime();
+      create(count + 1);
+      system.startOperator();
+      await("the new group was not ready", () -> tracker.ready.size() > count);
+      console.detail("it was ready after %.1f s".formatted(secondsSince(begun)));
+      Thread.sleep(idle.toMillis());
+      console.plain(usage.since(before, count));
+
       console.step("Deleting %,d groups at once".formatted(count));
       before = usage.read();
       begun = System.nanoTime();
       forAll(
-          count,
+          count + 1,
           number ->
               client
                   .resources(RaftGroup.class)
@@ -113,7 +133,7 @@ final class ScaleMeasurement {
             null,
             null,
             null,
-            null,
+            services ? new GroupService(true, null, null) : null,
             null,
             null,
             null,
