@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.okhttp.OkHttpClientFactory;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.multiraft.operator.kubernetes.ResourceJson;
 import java.util.Optional;
 
 /** Makes the operator's client of the API server. */
@@ -29,6 +30,7 @@ final class ApiServerClient {
     ProxySettings.apply(connection);
     return new KubernetesClientBuilder()
         .withConfig(connection)
+        .withKubernetesSerialization(ResourceJson.serialization())
         // The only one that sends pings.
         .withHttpClientFactory(new OkHttpClientFactory())
         .withHttpClientBuilderConsumer(

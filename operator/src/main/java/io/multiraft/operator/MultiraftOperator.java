@@ -14,6 +14,7 @@ import io.multiraft.operator.cluster.ClusterModule;
 import io.multiraft.operator.cluster.ClusterReconciler;
 import io.multiraft.operator.config.OperatorConfig;
 import io.multiraft.operator.group.GroupModule;
+import io.multiraft.operator.kubernetes.ResourceJson;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeAccess;
 import io.multiraft.operator.observe.NodeObserver;
@@ -46,7 +47,7 @@ public final class MultiraftOperator implements AutoCloseable {
   private final ClusterReconciler clusters;
   private final Duration countsInterval;
 
-  /** Clusters whose counts changed and whose reconcile is already scheduled. */
+  /** Clusters whose reconcile is already scheduled. */
   private final Set<ClusterKey> dirty = ConcurrentHashMap.newKeySet();
 
   private final ScheduledExecutorService timer =
@@ -80,7 +81,14 @@ public final class MultiraftOperator implements AutoCloseable {
     NodeAccess access = new NodeAccess(api, observer, components.tokens()::token);
     this.backups = new BackupModule(client, config.backups(), access, events);
     this.groups =
-        new GroupModule(client, config, access, components, backups.stored(), this::lookAtNodes);
+        new GroupModule(
+            client,
+            config,
+            access,
+            components,
+            backups.stored(),
+            this::lookAtNodes,
+            this::lookAtNodesSoon);
     this.clusters = ClusterModule.reconciler(client, config, access, components, groups, events);
     this.operator =
         new Operator(
@@ -111,8 +119,27 @@ public final class MultiraftOperator implements AutoCloseable {
     clusters.nodesChanged(cluster);
   }
 
+  /** One reconcile, which visits all groups, serves the many that may ask for it. */
+  private void lookAtNodesSoon(ClusterKey cluster) {
+    if (!dirty.add(cluster)) {
+      return;
+    }
+    try {
+      timer.schedule(
+          () -> {
+            dirty.remove(cluster);
+            lookAtNodes(cluster);
+          },
+          countsInterval.toMillis(),
+          TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      dirty.clear(); // the operator is stopping
+    }
+  }
+
   private static void configure(
       ControllerConfigurationOverrider<?> override, OperatorConfig config) {
+    override.withInformerListLimit(ResourceJson.PAGE_SIZE);
     override.withRetry(
         new GenericRetry()
             .setInitialInterval(FIRST_RETRY_MILLIS)
@@ -166,23 +193,7 @@ public final class MultiraftOperator implements AutoCloseable {
     @Override
     public void groupChanged(ClusterKey cluster, String groupNamespace, String groupName) {
       groups.groupChanged(groupNamespace, groupName);
-      if (dirty.add(cluster)) {
-        schedule(cluster);
-      }
-    }
-
-    private void schedule(ClusterKey cluster) {
-      try {
-        timer.schedule(
-            () -> {
-              dirty.remove(cluster);
-              clusters.nodesChanged(cluster);
-            },
-            countsInterval.toMillis(),
-            TimeUnit.MILLISECONDS);
-      } catch (RejectedExecutionException e) {
-        dirty.clear(); // the operator is stopping
-      }
+      lookAtNodesSoon(cluster);
     }
 
     @Override

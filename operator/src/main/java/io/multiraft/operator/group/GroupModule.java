@@ -71,8 +71,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
 
   /**
    * @param backups what new groups can begin with
-   * @param onNodeWork called when there is something to do on the nodes of a cluster, such as
-   *     moving a leader to its preferred node
+   * @param onAnswer called when the nodes of a cluster have answered a question about an orphan
+   * @param onMisplacedLeader called at each reconcile of a group whose preferred node does not lead
    */
   public GroupModule(
       KubernetesClient client,
@@ -80,7 +80,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
       NodeAccess access,
       ClusterComponents components,
       BackupSource backups,
-      Consumer<ClusterKey> onNodeWork) {
+      Consumer<ClusterKey> onAnswer,
+      Consumer<ClusterKey> onMisplacedLeader) {
     this.client = client;
     this.config = config;
     this.access = access;
@@ -101,7 +102,7 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
             this::groupChanged,
             config.nanoClock());
     this.deletedGroups =
-        new DeletedGroups(access.api(), access.token(), onNodeWork, System::nanoTime);
+        new DeletedGroups(access.api(), access.token(), onAnswer, System::nanoTime);
     this.formerOwners =
         new FormerOwners(
             client, access.observer(), calls.owners(), deletedGroups, System::nanoTime);
@@ -128,10 +129,10 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
             balancer,
             config.timings().balanceAfter(),
             System::nanoTime);
-    this.reconciler = reconciler(backups, onNodeWork);
+    this.reconciler = reconciler(backups, onMisplacedLeader);
   }
 
-  private GroupReconciler reconciler(BackupSource backups, Consumer<ClusterKey> onNodeWork) {
+  private GroupReconciler reconciler(BackupSource backups, Consumer<ClusterKey> onMisplacedLeader) {
     GroupStatusStep status =
         new GroupStatusStep(client, config.timings().progressInterval(), statusWrites);
     AdoptStep adoptStep = new AdoptStep(access.observer(), calls.owners());
@@ -176,7 +177,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
         new MemberPhase(
             access.observer()::views, adoptStep, memberStep, membershipStep, quotaStep, counts),
         new ClientPhase(serviceStep, secretStep, namedClientStep),
-        new AssessmentPhase(memberStep, membershipStep, formerGroups, status, events, onNodeWork),
+        new AssessmentPhase(
+            memberStep, membershipStep, formerGroups, status, events, onMisplacedLeader),
         deletionPhase(status, adoptStep, onDeleted));
   }
 

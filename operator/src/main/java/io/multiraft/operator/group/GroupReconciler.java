@@ -22,6 +22,7 @@ import io.multiraft.operator.cluster.model.LeavingNodes;
 import io.multiraft.operator.group.model.GroupIndex;
 import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.kubernetes.Names;
+import io.multiraft.operator.kubernetes.ResourceJson;
 import io.multiraft.operator.observe.ClusterKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,6 +153,7 @@ public final class GroupReconciler implements Reconciler<RaftGroup>, Cleaner<Raf
         InformerEventSourceConfiguration.from(type, RaftGroup.class)
             .withName(name)
             .withLabelSelector(Names.MANAGED_SELECTOR + "," + Names.GROUP_LABEL)
+            .withInformerListLimit(ResourceJson.PAGE_SIZE)
             .withSecondaryToPrimaryMapper(Mappers.fromOwnerReferences(RaftGroup.class))
             .withNamespacesInheritedFromController()
             .build(),

@@ -1,6 +1,10 @@
 package io.multiraft.operator.kubernetes;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -11,8 +15,11 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.multiraft.operator.status.ResourceVersions;
+import java.io.UncheckedIOException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,18 +41,29 @@ public final class ObjectApplier {
 
   private static final int HTTP_UNPROCESSABLE = 422;
 
-  private record Key(String kind, String namespace, String name) {}
+  /** The order of keys means nothing. */
+  private static final ObjectWriter SORTED =
+      new ObjectMapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
 
-  private record Applied(JsonNode asked, JsonNode became, HasMetadata result) {
-    String uid() {
-      return result.getMetadata().getUid();
+  private record Name(String namespace, String name) {}
+
+  /**
+   * The last write of an object. There may be two for each of thousands of groups, so it is small.
+   *
+   * @param asked hash of the content that was sent
+   * @param became hash of the content that came back
+   * @param result empty once the informer has shown it
+   */
+  private record Applied(String asked, String became, String uid, Optional<HasMetadata> result) {
+    /** The result, if the informer still shows a version from before the write. */
+    Optional<HasMetadata> newerThan(HasMetadata actual) {
+      String shown = actual.getMetadata().getResourceVersion();
+      return result.filter(
+          own -> ResourceVersions.compare(shown, own.getMetadata().getResourceVersion()) < 0);
     }
 
-    /** Whether the informer still shows a version from before the write. */
-    boolean isNewerThan(HasMetadata actual) {
-      return ResourceVersions.compare(
-              actual.getMetadata().getResourceVersion(), result.getMetadata().getResourceVersion())
-          < 0;
+    Applied shown() {
+      return new Applied(asked, became, uid, Optional.empty());
     }
   }
 
@@ -60,7 +78,9 @@ public final class ObjectApplier {
 
   private final KubernetesClient client;
   private final KubernetesSerialization json;
-  private final Map<Key, Applied> applied = new ConcurrentHashMap<>();
+
+  /** By kind. */
+  private final Map<String, Map<Name, Applied>> applied = new ConcurrentHashMap<>();
 
   public ObjectApplier(KubernetesClient client) {
     this.client = client;
@@ -77,27 +97,31 @@ public final class ObjectApplier {
    */
   @SuppressWarnings("unchecked") // the same kind, so the same type
   public <T extends HasMetadata> T apply(T desired, T cached) {
-    Key key =
-        new Key(
-            desired.getKind(),
-            desired.getMetadata().getNamespace(),
-            desired.getMetadata().getName());
+    String kind = desired.getKind();
+    Name name = new Name(desired.getMetadata().getNamespace(), desired.getMetadata().getName());
     // The informer sees only what carries the operator's label: ask before taking a name.
     T actual = cached != null ? cached : client.resource(desired).get();
     if (actual != null && !isOurs(actual, desired)) {
-      throw new NameTakenException(key.kind() + " " + key.name());
+      throw new NameTakenException(kind + " " + name.name());
     }
-    JsonNode asked = content(desired);
-    Applied last = applied.get(key);
+    Map<Name, Applied> ofKind = applied.computeIfAbsent(kind, first -> new ConcurrentHashMap<>());
+    String asked = hash(desired);
+    Applied last = ofKind.get(name);
     if (actual != null && last != null && last.asked().equals(asked) && isAsLeft(actual, last)) {
-      return last.isNewerThan(actual) ? (T) last.result() : actual;
+      Optional<HasMetadata> newer = last.newerThan(actual);
+      if (cached != null && newer.isEmpty() && last.result().isPresent()) {
+        ofKind.replace(name, last, last.shown());
+      }
+      return (T) newer.orElse(actual);
     }
     T result = write(desired, actual);
-    applied.put(key, new Applied(asked, content(result), result));
+    String became = hash(result);
+    ofKind.put(
+        name, new Applied(asked, became, result.getMetadata().getUid(), Optional.of(result)));
     if (actual == null) {
-      log.info("{}/{}: created {}", key.namespace(), key.name(), key.kind());
-    } else if (!content(actual).equals(content(result))) {
-      log.info("{}/{}: changed {}", key.namespace(), key.name(), key.kind());
+      log.info("{}/{}: created {}", name.namespace(), name.name(), kind);
+    } else if (!hash(actual).equals(became)) {
+      log.info("{}/{}: changed {}", name.namespace(), name.name(), kind);
     }
     return result;
   }
@@ -161,7 +185,7 @@ public final class ObjectApplier {
 
   /** Kubernetes deletes objects of this name with their owner: there is nothing to compare with. */
   public void forget(String namespace, String name) {
-    applied.keySet().removeIf(key -> key.name().equals(name) && key.namespace().equals(namespace));
+    applied.values().forEach(ofKind -> ofKind.remove(new Name(namespace, name)));
   }
 
   private static boolean isOurs(HasMetadata actual, HasMetadata desired) {
@@ -187,7 +211,16 @@ public final class ObjectApplier {
 
   private boolean isAsLeft(HasMetadata actual, Applied last) {
     return last.uid().equals(actual.getMetadata().getUid())
-        && (last.isNewerThan(actual) || content(actual).equals(last.became()));
+        && (last.newerThan(actual).isPresent() || hash(actual).equals(last.became()));
+  }
+
+  private String hash(HasMetadata object) {
+    try {
+      byte[] content = SORTED.writeValueAsBytes(content(object));
+      return Base64.getEncoder().encodeToString(Sha256.create().digest(content));
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** What somebody wrote: neither status nor bookkeeping of the API server. */

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import io.multiraft.crds.RaftBackup;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftGroup;
+import io.multiraft.operator.kubernetes.ResourceJson;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +32,7 @@ final class ApiServer {
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
 
   /** For all clients: a new one has to look at every class again. */
-  private static final KubernetesSerialization JSON = new KubernetesSerialization();
+  private static final KubernetesSerialization JSON = ResourceJson.serialization();
 
   private static ApiServer running;
 

@@ -3,12 +3,11 @@ package io.multiraft.operator.backup.storage;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.fabric8.kubernetes.client.Config;
 import io.multiraft.crds.RaftBackup;
+import io.multiraft.operator.kubernetes.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Objects;
 
@@ -46,13 +45,8 @@ record BackupOwner(String kubernetes, String raftBackup, String uid) {
       authority = Files.readString(Path.of(kubernetes.getCaCertFile()));
     }
     String text = authority == null ? kubernetes.getMasterUrl() : authority.strip();
-    try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash, 0, ID_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e); // every Java has it
-    }
+    byte[] hash = Sha256.create().digest(text.getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(hash, 0, ID_BYTES);
   }
 
   /**

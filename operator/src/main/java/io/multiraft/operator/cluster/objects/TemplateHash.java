@@ -12,9 +12,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.multiraft.crds.PodSettings;
 import io.multiraft.operator.cluster.model.ClusterSettings;
+import io.multiraft.operator.kubernetes.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -82,9 +81,9 @@ public final class TemplateHash {
     }
     try {
       byte[] text = JSON.writeValueAsString(asked).getBytes(StandardCharsets.UTF_8);
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text);
+      byte[] hash = Sha256.create().digest(text);
       return HexFormat.of().formatHex(hash).substring(0, DIGITS);
-    } catch (JsonProcessingException | NoSuchAlgorithmException e) {
+    } catch (JsonProcessingException e) {
       throw new IllegalStateException(e);
     }
   }

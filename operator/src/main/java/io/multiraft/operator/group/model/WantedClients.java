@@ -2,9 +2,9 @@ package io.multiraft.operator.group.model;
 
 import io.multiraft.crds.GroupClient;
 import io.multiraft.operator.admin.ClientsRequest;
+import io.multiraft.operator.kubernetes.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -38,12 +38,7 @@ public record WantedClients(ClientsRequest request) {
   }
 
   private static String hash(String groupUid, List<ClientsRequest.Client> clients) {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    MessageDigest digest = Sha256.create();
     add(digest, groupUid);
     for (ClientsRequest.Client client : clients) {
       add(digest, client.name());
