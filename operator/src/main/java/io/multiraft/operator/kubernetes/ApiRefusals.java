@@ -12,7 +12,7 @@ public final class ApiRefusals {
    * Answers that say why an object cannot be. 500 is that of an admission webhook that fails, and
    * of a cluster that has no address left for a Service.
    */
-  private static final Set<Integer> CODES = Set.of(400, 403, 422, 500);
+  private static final Set<Integer> CODES = Set.of(400, 403, 413, 422, 500);
 
   private ApiRefusals() {}
 

@@ -156,7 +156,6 @@ final class CertificateIssuer {
     }
     Optional<Set<String>> groups = services.get();
     if (groups.isPresent()) {
-      warnOfMissingNames(settings, groups.get());
       issueForServices(settings, groups.get(), before, authorities, entries);
     } else {
       before.ifPresent(
@@ -179,8 +178,7 @@ final class CertificateIssuer {
     }
   }
 
-  private void warnOfMissingNames(ClusterSettings settings, Set<String> groups) {
-    int missing = groups.size() - ServiceNames.thatFit(groups).size();
+  private void warnOfMissingNames(ClusterSettings settings, int missing) {
     if (missing > 0 && missing != missingNames) {
       log.warn(
           "{}/{}: Secret {} has no room for the short names of {} groups' Services. Their"
@@ -199,13 +197,16 @@ final class CertificateIssuer {
       Optional<Secret> before,
       Authorities authorities,
       Map<String, String> entries) {
+    List<String> named =
+        ServiceNames.thatFit(groups, entries.values().stream().mapToInt(String::length).sum());
+    warnOfMissingNames(settings, groups.size() - named.size());
     if (groups.isEmpty()) {
       return;
     }
     List<Purpose> purposes = new ArrayList<>();
     purposes.add(CertificateNames.ofAll(settings, ServiceNames.withoutDot(groups)));
     String cluster = CertificateNames.clusterName(settings);
-    ServiceNames.spread(groups)
+    ServiceNames.spread(named)
         .forEach(names -> purposes.add(Purpose.nodes(cluster, names, List.of())));
     for (int i = 0; i < purposes.size(); i++) {
       String name = i == 0 ? NAMES_PREFIX : NAMES_PREFIX + "_" + i;

@@ -13,6 +13,12 @@ final class CertificateNames {
   /** What the names of Services end with where nothing else was chosen. */
   private static final String CLUSTER_DOMAIN = ".cluster.local";
 
+  /** The JDK, and so the operator, refuses a handshake message of more than 32 KiB. */
+  private static final int MAX_BYTES_OF_NAMES = 30_000;
+
+  /** Its type and length. */
+  private static final int BYTES_BEFORE_NAME = 3;
+
   private CertificateNames() {}
 
   /** What the certificate of a node is for. */
@@ -25,11 +31,17 @@ final class CertificateNames {
   /**
    * What the certificate of all nodes is for that clients see who ask for no name.
    *
-   * @param groups further names
+   * @param groups further names, as far as they fit
    */
   static Purpose ofAll(ClusterSettings settings, List<String> groups) {
     List<String> names = names(settings, "*");
-    names.addAll(groups);
+    int bytes = names.stream().mapToInt(name -> BYTES_BEFORE_NAME + name.length()).sum();
+    for (String group : groups) {
+      bytes += BYTES_BEFORE_NAME + group.length();
+      if (bytes <= MAX_BYTES_OF_NAMES) {
+        names.add(group);
+      }
+    }
     return Purpose.nodes(clusterName(settings), names, addresses(settings));
   }
 

@@ -1,6 +1,7 @@
 package io.multiraft.operator.cluster.certificates;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.multiraft.crds.ClusterTls;
 import io.multiraft.operator.admin.NodeTrust;
 import io.multiraft.operator.admin.TlsAccess;
@@ -314,9 +315,15 @@ public final class ClusterCertificates {
       throws UnusableSecretException {
     Authorities authorities =
         known.issuer.authorities(settings, Optional.ofNullable(known.authorities), now);
-    known.issuer.issueForNodes(settings, authorities);
-    Map<String, String> own = known.issuer.issueForOperator(settings, authorities);
-    use(settings, known, settings.adminSecretName(), own::get);
+    try {
+      known.issuer.issueForNodes(settings, authorities);
+    } catch (KubernetesClientException refused) {
+      if (known.used.isEmpty()) { // just started; the nodes may have good certificates
+        useOwn(settings, known, authorities);
+      }
+      throw refused;
+    }
+    useOwn(settings, known, authorities);
     boolean changed = known.authorities != null && !known.authorities.equals(authorities);
     known.authorities = authorities;
     if (known.bundle == null || changed) {
@@ -325,6 +332,12 @@ public final class ClusterCertificates {
     if (changed) {
       authoritiesChanged.accept(key(settings));
     }
+  }
+
+  private static void useOwn(ClusterSettings settings, Known known, Authorities authorities)
+      throws UnusableSecretException {
+    Map<String, String> own = known.issuer.issueForOperator(settings, authorities);
+    use(settings, known, settings.adminSecretName(), own::get);
   }
 
   /** A certificate for all nodes that somebody else looks after is the operator's, too. */

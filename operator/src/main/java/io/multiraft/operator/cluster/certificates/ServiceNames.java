@@ -18,6 +18,11 @@ final class ServiceNames {
   /** Names may be 127 characters long, and the Secret 1 MiB. */
   private static final int MAX_CHARACTERS = 240_000;
 
+  private static final int MAX_SECRET_BYTES = 1 << 20;
+
+  /** What these certificates and their keys take besides the names in {@link #spread}. */
+  private static final int OVERHEAD_BYTES = 150_000;
+
   private static final int SERVICES_EACH = 64;
 
   /** Some clients, as Java's, ask for no name without a dot, and all see the same certificate. */
@@ -28,10 +33,9 @@ final class ServiceNames {
   /**
    * The host names for each certificate.
    *
-   * @param services {@code <group>.<namespace>}
+   * @param some a result of {@link #thatFit}
    */
-  static List<List<String>> spread(Collection<String> services) {
-    List<String> some = thatFit(services);
+  static List<List<String>> spread(List<String> some) {
     int certificates = 1;
     while (certificates * SERVICES_EACH < some.size()) {
       certificates *= 2; // seldom, since it changes all of them
@@ -46,13 +50,20 @@ final class ServiceNames {
     return some.isEmpty() ? List.of() : spread;
   }
 
-  /** Those for which there is room: clients of others use a name that a wildcard covers. */
-  static List<String> thatFit(Collection<String> services) {
+  /**
+   * Those for which there is room: clients of others use a name that a wildcard covers.
+   *
+   * @param services {@code <group>.<namespace>}
+   * @param usedBytes of the Secret, by everything else
+   */
+  static List<String> thatFit(Collection<String> services, int usedBytes) {
+    int beforeBase64 = (MAX_SECRET_BYTES - OVERHEAD_BYTES - usedBytes) / 4 * 3;
+    int room = Math.min(MAX_CHARACTERS, beforeBase64);
     List<String> some = new ArrayList<>();
     int characters = 0;
     for (String service : new TreeSet<>(services)) {
       characters += service.length() + group(service).length();
-      if (some.size() == MAX_SERVICES || characters > MAX_CHARACTERS) {
+      if (some.size() == MAX_SERVICES || characters > room) {
         break;
       }
       some.add(service);

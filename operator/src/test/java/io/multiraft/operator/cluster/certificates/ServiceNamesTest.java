@@ -11,12 +11,15 @@ class ServiceNamesTest {
     return IntStream.range(0, count).mapToObj(i -> "team-" + i + ".default").toList();
   }
 
+  private static List<List<String>> spread(List<String> services) {
+    return ServiceNames.spread(ServiceNames.thatFit(services, 0));
+  }
+
   @Test
   void eachServiceHasItsTwoShortNamesInOneCertificate() {
-    assertThat(ServiceNames.spread(List.of())).isEmpty();
-    assertThat(ServiceNames.spread(services(1)))
-        .containsExactly(List.of("team-0.default", "team-0"));
-    List<List<String>> spread = ServiceNames.spread(services(3_000));
+    assertThat(spread(List.of())).isEmpty();
+    assertThat(spread(services(1))).containsExactly(List.of("team-0.default", "team-0"));
+    List<List<String>> spread = spread(services(3_000));
     assertThat(spread.stream().flatMap(List::stream))
         .hasSize(6_000)
         .contains("team-0", "team-2999.default");
@@ -24,7 +27,7 @@ class ServiceNamesTest {
 
   @Test
   void certificatesAreBoundedInSizeAndNumber() {
-    List<List<String>> spread = ServiceNames.spread(services(10_000));
+    List<List<String>> spread = spread(services(10_000));
     assertThat(spread).hasSize(64);
     assertThat(spread).allSatisfy(names -> assertThat(names).hasSizeLessThan(300));
     assertThat(ServiceNames.withoutDot(services(10_000))).hasSize(500);
@@ -32,8 +35,8 @@ class ServiceNamesTest {
 
   @Test
   void addingAServiceChangesOneCertificate() {
-    List<List<String>> before = ServiceNames.spread(services(1_000));
-    List<List<String>> after = ServiceNames.spread(services(1_001));
+    List<List<String>> before = spread(services(1_000));
+    List<List<String>> after = spread(services(1_001));
     assertThat(after.stream().filter(names -> !before.contains(names))).hasSize(1);
   }
 
@@ -43,8 +46,7 @@ class ServiceNamesTest {
     String end = "x".repeat(58);
     List<String> services =
         IntStream.range(10_000, 14_000).mapToObj(i -> i + end + "." + i + end).toList();
-    int characters =
-        ServiceNames.spread(services).stream().flatMap(List::stream).mapToInt(String::length).sum();
+    int characters = spread(services).stream().flatMap(List::stream).mapToInt(String::length).sum();
     assertThat(characters).isBetween(200_000, 240_000);
   }
 }

@@ -1,0 +1,78 @@
+package io.multiraft.operator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.multiraft.operator.cluster.certificates.ClusterCertificates;
+import io.multiraft.operator.cluster.event.ClusterEvents;
+import io.multiraft.operator.fake.FakeApiServer;
+import io.multiraft.operator.kubernetes.SecretStore;
+import io.multiraft.operator.observe.ClusterKey;
+import io.multiraft.operator.status.EventRecorder;
+import io.multiraft.operator.tls.Credential;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The nodes' Secret when it gets large, or is refused. */
+class NodeCertificatesTest {
+  private static final ClusterKey DEMO = new ClusterKey("default", "demo");
+
+  private static ClusterCertificates certificates(FakeApiServer api) {
+    return new ClusterCertificates(
+        new SecretStore(api.client()),
+        Instant::now,
+        new ClusterEvents(new EventRecorder(api.client()), System::nanoTime),
+        cluster -> {});
+  }
+
+  @Test
+  void namesOfServicesTakeOnlyTheRoomThatIsLeft() throws Exception {
+    String end = "x".repeat(48);
+    String namespaces =
+        IntStream.range(1_000, 1_064).mapToObj(i -> "n" + i + end).collect(Collectors.joining(","));
+    Set<String> services =
+        IntStream.range(1_000, 5_000)
+            .mapToObj(i -> i + end + ".default")
+            .collect(Collectors.toSet());
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      ClusterCertificates certificates = certificates(api);
+      certificates.setServiceNames(cluster -> Optional.of(services));
+      certificates.ensure(Settings.of("{replicas: 45, allowedNamespaces: [" + namespaces + "]}"));
+
+      Secret secret = new SecretStore(api.client()).read("default", "demo-nodes-tls").orElseThrow();
+      assertThat(
+              secret.getData().keySet().stream()
+                  .mapToInt(key -> SecretStore.text(secret, key).length())
+                  .sum())
+          .isBetween(900_000, 1 << 20);
+      Credential ofAll =
+          Credential.read(
+                  SecretStore.text(secret, "host_names.crt"),
+                  SecretStore.text(secret, "host_names.key"))
+              .orElseThrow();
+      assertThat(ofAll.certificate().getEncoded())
+          .as("what the operator is shown in a handshake")
+          .hasSizeBetween(28_000, 32_000);
+    }
+  }
+
+  @Test
+  void operatorThatStartsReachesTheNodesAlthoughTheirSecretIsRefused() throws Exception {
+    try (FakeApiServer api =
+        new FakeApiServer(
+            (method, body) ->
+                method.equals("GET") || body.contains("demo-nodes-tls") ? null : body)) {
+      ClusterCertificates certificates = certificates(api);
+      assertThatThrownBy(() -> certificates.ensure(Settings.of("{}")))
+          .isInstanceOf(KubernetesClientException.class);
+      assertThat(certificates.access(DEMO).orElseThrow().context()).isPresent();
+    }
+  }
+}
