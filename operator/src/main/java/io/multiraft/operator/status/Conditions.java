@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Turns findings into the condition list of a status. Pure. */
 public final class Conditions {
+  /** As in the CustomResourceDefinitions. */
+  private static final int MAX_MESSAGE_CHARACTERS = 32_768;
+
   private Conditions() {}
 
   /**
@@ -45,11 +48,18 @@ public final class Conditions {
                       finding.type().text(),
                       status,
                       finding.reason().text(),
-                      finding.message(),
+                      shortened(finding.message()),
                       since,
                       generation));
             });
     return after;
+  }
+
+  /** The API server would refuse the whole status for one that quotes a hundred refusals. */
+  private static String shortened(String message) {
+    return message.codePointCount(0, message.length()) <= MAX_MESSAGE_CHARACTERS
+        ? message
+        : message.substring(0, message.offsetByCodePoints(0, MAX_MESSAGE_CHARACTERS - 3)) + "...";
   }
 
   /**

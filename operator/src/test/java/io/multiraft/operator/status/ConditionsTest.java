@@ -69,4 +69,13 @@ class ConditionsTest {
     }
     assertThat(taken).isEqualTo(55);
   }
+
+  @Test
+  void shortensAMessageThatTheApiServerWouldRefuse() {
+    Finding wordy =
+        Finding.no(ConditionType.UP_TO_DATE, Reason.OBJECT_REFUSED, "a", "b".repeat(40_000));
+    assertThat(Conditions.merge(List.of(), List.of(wordy), 1, FIRST).get(0).message())
+        .hasSize(32_768)
+        .endsWith("b...");
+  }
 }
