@@ -70,6 +70,12 @@
   labels: {severity: warning}
   annotations:
     summary: The operator has failed to reconcile a {{ $labels.controller }} for half an hour.
+- alert: MultiraftResourcesBlocked
+  expr: max by (kind) (multiraft_operator_blocked) > 0
+  for: 30m
+  labels: {severity: warning}
+  annotations:
+    summary: 'The operator cannot write or use an object of {{ $value }} {{ $labels.kind }}s: changes and renewals of certificates wait.'
 - alert: MultiraftCertificateNotRenewed
   expr: min by (namespace, pod) (multiraft_tls_certificate_expiry_seconds) - time() < 14 * 86400
   for: 1h
@@ -85,7 +91,9 @@
   annotations:
     summary: '{{ $labels.namespace }}/{{ $labels.pod }} has {{ $value | humanizePercentage }} of its volume left until it refuses writes.'
 - alert: MultiraftDiskIsSlow
-  expr: min_over_time(multiraft_log_pending_bytes[5m]) > 1e6
+  expr: |-
+    min_over_time(multiraft_log_pending_bytes[5m]) > 1e6
+      or (rate(multiraft_log_sync_seconds_sum[5m]) > 0.5) / rate(multiraft_log_sync_seconds_count[5m]) > 0.1
   for: 5m
   labels: {severity: warning}
   annotations:

@@ -18,6 +18,7 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,6 +31,18 @@ import java.util.stream.Stream;
 final class OperatorMetrics implements Metrics {
   private static final List<String> STATES = List.of("ready", "degraded", "unavailable");
   private static final List<String> SPACE = List.of("low", "full");
+
+  /** Reconciles succeed and the resource may be ready, but nothing changes without a person. */
+  private static final Set<String> BLOCKING =
+      Stream.of(
+              Reason.OBJECT_REFUSED,
+              Reason.NAME_TAKEN,
+              Reason.SERVICE_NAME_TAKEN,
+              Reason.TOKEN_MISSING,
+              Reason.TLS_SECRET_UNUSABLE,
+              Reason.UNRECOGNIZED_VALUE)
+          .map(Reason::text)
+          .collect(Collectors.toUnmodifiableSet());
 
   private final PrometheusMeterRegistry registry;
   private final Map<String, Controller<?>> controllers = new ConcurrentHashMap<>();
@@ -46,6 +59,12 @@ final class OperatorMetrics implements Metrics {
         .name("multiraft_operator_groups_not_created")
         .help("RaftGroups that are unavailable because their group was not created yet")
         .callback(this::countNotCreated)
+        .register(registry.getPrometheusRegistry());
+    GaugeWithCallback.builder()
+        .name("multiraft_operator_blocked")
+        .help("Resources for which the operator cannot write or use an object, such as a Secret")
+        .labelNames("kind")
+        .callback(this::countBlocked)
         .register(registry.getPrometheusRegistry());
     GaugeWithCallback.builder()
         .name("multiraft_operator_health")
@@ -111,6 +130,17 @@ final class OperatorMetrics implements Metrics {
     return Conditions.find(conditions, ConditionType.AVAILABLE)
         .map(available -> available.reason().equals(Reason.NOT_BOOTSTRAPPED.text()))
         .orElse(true);
+  }
+
+  private void countBlocked(GaugeWithCallback.Callback gauge) {
+    controllers.forEach(
+        (kind, controller) ->
+            gauge.call(
+                (double) conditions(controller).filter(OperatorMetrics::isBlocked).count(), kind));
+  }
+
+  static boolean isBlocked(List<Condition> conditions) {
+    return conditions.stream().anyMatch(condition -> BLOCKING.contains(condition.reason()));
   }
 
   private void countReasons(GaugeWithCallback.Callback gauge) {

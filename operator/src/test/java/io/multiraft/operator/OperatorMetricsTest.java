@@ -49,6 +49,15 @@ class OperatorMetricsTest {
     assertThat(OperatorMetrics.isNotCreated(unavailable(Reason.NO_LEADER))).isFalse();
   }
 
+  @Test
+  void refusedSecretCountsAsBlockedAndAnOutageDoesNot() {
+    Finding refused = Finding.no(ConditionType.UP_TO_DATE, Reason.OBJECT_REFUSED, "Secret a", "no");
+    assertThat(
+            OperatorMetrics.isBlocked(Conditions.merge(null, List.of(refused), 1, Instant.EPOCH)))
+        .isTrue();
+    assertThat(OperatorMetrics.isBlocked(unavailable(Reason.NO_LEADER))).isFalse();
+  }
+
   private static List<Condition> unavailable(Reason reason) {
     List<Finding> findings = List.of(Finding.no(ConditionType.AVAILABLE, reason));
     return Conditions.merge(null, findings, 1, Instant.EPOCH);

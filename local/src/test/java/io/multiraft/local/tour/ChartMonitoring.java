@@ -58,6 +58,9 @@ final class ChartMonitoring {
                           Map.of("outcome", "failure"),
                           1)),
               entry(
+                  "MultiraftResourcesBlocked",
+                  now -> now.with("multiraft_operator_blocked", Map.of("kind", "RaftGroup"), 1)),
+              entry(
                   "MultiraftCertificateNotRenewed",
                   now ->
                       now.with(
@@ -130,6 +133,15 @@ final class ChartMonitoring {
       assertThat(fired.findValuesAsText("summary").toString())
           .doesNotContain("no value", "/ ", "%!");
     }
+    assertThat(engine.alerts(syncs(200, 0.3), rules).findValuesAsText("name"))
+        .containsExactly("MultiraftDiskIsSlow");
+    assertThat(engine.alerts(syncs(60_000, 0.001), rules)).as("a busy, quick disk").isEmpty();
+    assertThat(engine.alerts(syncs(1, 0.3), rules)).as("a nearly idle disk").isEmpty();
+  }
+
+  private Samples syncs(int perMinute, double seconds) {
+    return now.growing("multiraft_log_sync_seconds_count", Map.of(), perMinute)
+        .growing("multiraft_log_sync_seconds_sum", Map.of(), perMinute * seconds);
   }
 
   void eachPanelShowsSomething() throws IOException, InterruptedException {

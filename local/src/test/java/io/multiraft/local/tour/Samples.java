@@ -81,8 +81,9 @@ record Samples(List<Sample> all) {
                         || sample.labels().get("reason").equals("NoProblems"))
             .map(
                 sample ->
-                    sample.name().equals("multiraft_operator_resources")
-                            && !sample.labels().get("state").equals("ready")
+                    sample.name().equals("multiraft_operator_blocked")
+                            || (sample.name().equals("multiraft_operator_resources")
+                                && !sample.labels().get("state").equals("ready"))
                         ? new Sample(sample.labels(), 0, 0)
                         : sample)
             .toList());
