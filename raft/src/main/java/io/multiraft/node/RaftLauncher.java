@@ -30,7 +30,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 
 /**
  * Runs a node in the program's own process, with any number of Raft groups behind one port.
@@ -217,38 +216,32 @@ public final class RaftLauncher implements AutoCloseable {
     if (additions.putIfAbsent(groupId, addition) != null) {
       return runsAlready(groupId);
     }
+    // A member that was removed through the admin API has left its factory behind.
+    if (factories.isRegistered(groupId) && node.groups().status(groupId).isPresent()) {
+      additions.remove(groupId);
+      addition.result().cancel(false); // a removal may wait for it
+      return runsAlready(groupId);
+    }
+    factories.register(groupId, stateMachines);
     ended.ifPresent(addition.abort()::complete);
-    start(groupId, stateMachines, options, () -> newGroup(groupId, members, options, addition))
+    node.groups()
+        .start(
+            groupId,
+            options.uid(),
+            options.logStorage(),
+            () -> newGroup(groupId, members, options, addition))
         .whenComplete(
             (server, failure) -> {
-              additions.remove(groupId); // first, since the caller may try again at once
               if (failure == null) {
+                additions.remove(groupId);
                 addition.result().complete(server);
               } else {
+                factories.unregister(groupId);
+                additions.remove(groupId); // first, since the caller may try again at once
                 addition.result().completeExceptionally(failure);
               }
             });
     return addition.result().copy(); // if the caller cancels the copy, the group is created anyway
-  }
-
-  private CompletableFuture<RaftServer> start(
-      int groupId,
-      StateMachineFactory stateMachines,
-      GroupOptions options,
-      Supplier<CompletableFuture<GroupSpec>> newGroup) {
-    // A member that was removed through the admin API has left its factory behind.
-    if (factories.isRegistered(groupId) && node.groups().status(groupId).isPresent()) {
-      return runsAlready(groupId);
-    }
-    factories.register(groupId, stateMachines);
-    return node.groups()
-        .start(groupId, options.uid(), options.logStorage(), newGroup)
-        .whenComplete(
-            (server, failure) -> {
-              if (failure != null) {
-                factories.unregister(groupId);
-              }
-            });
   }
 
   private static CompletableFuture<RaftServer> runsAlready(int groupId) {

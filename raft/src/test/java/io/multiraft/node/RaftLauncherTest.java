@@ -23,6 +23,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -287,24 +288,36 @@ class RaftLauncherTest {
     assertRefused(added, Refusal.REMOVED_GROUP);
   }
 
+  /** Is new, and forgets what it gets. */
+  private static final class EmptyStorage implements LogStorage {
+    private final CompletableFuture<Void> opened;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    EmptyStorage(CompletableFuture<Void> opened) {
+      this.opened = opened;
+    }
+
+    @Override
+    public Optional<Contents> open() {
+      opened.join();
+      return Optional.empty();
+    }
+
+    @Override
+    public void write(Batch batch) {}
+
+    @Override
+    public void close() {
+      closed.complete(null);
+    }
+  }
+
   @Test
   void removalCancelsCreationThatStillOpensItsStorage() throws Exception {
     start(config -> config);
     nodes.stop(2);
-    CompletableFuture<Optional<LogStorage.Contents>> opened = new CompletableFuture<>();
-    LogStorage slow =
-        new LogStorage() {
-          @Override
-          public Optional<Contents> open() {
-            return opened.join();
-          }
-
-          @Override
-          public void write(Batch batch) {}
-
-          @Override
-          public void close() {}
-        };
+    CompletableFuture<Void> opened = new CompletableFuture<>();
+    LogStorage slow = new EmptyStorage(opened);
     RaftLauncher first = nodes.get(1);
     CompletableFuture<RaftServer> added =
         first.addGroup(
@@ -313,28 +326,42 @@ class RaftLauncherTest {
             nodes.members(),
             GroupOptions.of(1).withLogStorage(slow));
     CompletableFuture<Void> removed = first.removeGroup(1);
-    opened.complete(Optional.empty());
+    opened.complete(null);
     get(removed);
     assertRefused(added, Refusal.REMOVED_GROUP);
   }
 
   @Test
-  void memberThatTheAdminApiRemovedCanJoinAgain() throws Exception {
+  void memberThatTheAdminApiRemovesCanJoinAgainAtOnce() throws Exception {
     start(config -> config);
     RaftLauncher first = nodes.get(1);
     List<RaftMember> members = nodes.members();
+    EmptyStorage old = new EmptyStorage(CompletableFuture.completedFuture(null));
+    EmptyStorage next = new EmptyStorage(CompletableFuture.completedFuture(null));
+    GroupOptions options = GroupOptions.of(1);
     CompletableFuture<RaftServer> added =
-        first.addGroup(1, id -> new CounterMachine(), members, GroupOptions.of(1));
-    get(nodes.get(2).addGroup(1, id -> new CounterMachine(), members, GroupOptions.of(1)));
-    get(first.groups().remove(1, get(added).status().uid(), OptionalInt.of(1)));
-    RaftServer again =
-        get(
+        first.addGroup(1, id -> new CounterMachine(), members, options.withLogStorage(old));
+    get(nodes.get(2).addGroup(1, id -> new CounterMachine(), members, options));
+    get(added);
+    Supplier<CompletableFuture<RaftServer>> join =
+        () ->
             first.addGroup(
                 1,
                 id -> new CounterMachine(),
                 members.subList(1, 2),
-                GroupOptions.of(1).joiningAs(9)));
-    assertThat(again.status().serverId()).isEqualTo(9);
+                options.joiningAs(9).withLogStorage(next));
+    assertThat(join.get().handle((server, failure) -> failure).join())
+        .as("not wrapped")
+        .isInstanceOf(RefusedException.class);
+
+    CompletableFuture<Void> removed = first.groups().remove(1, options.uid(), OptionalInt.of(1));
+    while (first.groups().status(1).isPresent() && !removed.isDone()) {
+      Thread.onSpinWait(); // to join before the removal is durable
+    }
+
+    assertThat(get(join.get()).status().serverId()).isEqualTo(9);
+    get(old.closed);
+    assertThat(next.closed).isNotDone();
   }
 
   @Test

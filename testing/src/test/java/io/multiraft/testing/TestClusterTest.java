@@ -123,7 +123,8 @@ class TestClusterTest {
 
   @Test
   void onlyALeaderWithAFullDiskRefusesUrgentCommands() {
-    try (TestCluster cluster = TestCluster.start(3)) {
+    // the leader must stay the same
+    try (TestCluster cluster = TestCluster.start(3, o -> o.electionTimeoutMillis(10_000, 100))) {
       cluster.addGroup(1, id -> new Renewals());
       int leader = cluster.leader(1);
       cluster.get(cluster.server(leader % 3 + 1, 1).readBarrier());

@@ -50,6 +50,10 @@ final class EmbeddedGroupStarter {
       String uid,
       Optional<LogStorage> storage,
       Supplier<CompletableFuture<GroupSpec>> newGroup) {
+    CompletableFuture<Void> before = registry.changeInProgress(groupId);
+    if (before != null) { // a removal would close the new storage instead of the old one
+      return before.thenCompose(over -> start(groupId, uid, storage, newGroup));
+    }
     return openLog(groupId, uid, storage)
         .thenCompose(opened -> resumeOrCreate(groupId, uid, newGroup))
         .<RaftServer>thenApply(
