@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.operator.cluster.certificates.ClusterCertificates;
 import io.multiraft.operator.cluster.event.ClusterEvents;
 import io.multiraft.operator.fake.FakeApiServer;
+import io.multiraft.operator.kubernetes.ObjectApplier;
 import io.multiraft.operator.kubernetes.SecretStore;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.status.EventRecorder;
 import io.multiraft.operator.tls.Credential;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,14 +68,24 @@ class NodeCertificatesTest {
 
   @Test
   void operatorThatStartsReachesTheNodesAlthoughTheirSecretIsRefused() throws Exception {
-    try (FakeApiServer api =
-        new FakeApiServer(
-            (method, body) ->
-                method.equals("GET") || body.contains("demo-nodes-tls") ? null : body)) {
-      ClusterCertificates certificates = certificates(api);
-      assertThatThrownBy(() -> certificates.ensure(Settings.of("{}")))
-          .isInstanceOf(KubernetesClientException.class);
-      assertThat(certificates.access(DEMO).orElseThrow().context()).isPresent();
+    Map<String, String> objects = new ConcurrentHashMap<>();
+    try (FakeApiServer api = FakeApiServer.storing(objects)) {
+      certificates(api).ensure(Settings.of("{}"));
+      String ofAnother =
+          Serialization.asJson(
+              new SecretBuilder()
+                  .withNewMetadata()
+                  .withNamespace("default")
+                  .withName("demo-nodes-tls")
+                  .endMetadata()
+                  .build());
+      objects.replaceAll((path, json) -> path.endsWith("/demo-nodes-tls") ? ofAnother : json);
+
+      ClusterCertificates restarted = certificates(api);
+      assertThatThrownBy(() -> restarted.ensure(Settings.of("{}")))
+          .isInstanceOf(ObjectApplier.NameTakenException.class);
+
+      assertThat(restarted.access(DEMO).orElseThrow().context()).isPresent();
     }
   }
 }

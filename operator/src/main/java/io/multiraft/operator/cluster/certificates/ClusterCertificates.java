@@ -1,7 +1,6 @@
 package io.multiraft.operator.cluster.certificates;
 
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.multiraft.crds.ClusterTls;
 import io.multiraft.operator.admin.NodeTrust;
 import io.multiraft.operator.admin.TlsAccess;
@@ -317,13 +316,14 @@ public final class ClusterCertificates {
         known.issuer.authorities(settings, Optional.ofNullable(known.authorities), now);
     try {
       known.issuer.issueForNodes(settings, authorities);
-    } catch (KubernetesClientException refused) {
-      if (known.used.isEmpty()) { // just started; the nodes may have good certificates
-        useOwn(settings, known, authorities);
+    } catch (RuntimeException refused) {
+      if (known.used.isEmpty()) { // just started; the nodes still trust its last certificate
+        useLast(settings, known);
       }
       throw refused;
     }
-    useOwn(settings, known, authorities);
+    Map<String, String> own = known.issuer.issueForOperator(settings, authorities);
+    use(settings, known, settings.adminSecretName(), own::get);
     boolean changed = known.authorities != null && !known.authorities.equals(authorities);
     known.authorities = authorities;
     if (known.bundle == null || changed) {
@@ -334,10 +334,12 @@ public final class ClusterCertificates {
     }
   }
 
-  private static void useOwn(ClusterSettings settings, Known known, Authorities authorities)
-      throws UnusableSecretException {
-    Map<String, String> own = known.issuer.issueForOperator(settings, authorities);
-    use(settings, known, settings.adminSecretName(), own::get);
+  private void useLast(ClusterSettings settings, Known known) throws UnusableSecretException {
+    String name = settings.adminSecretName();
+    Optional<Secret> last = secrets.read(settings.namespace(), name);
+    if (last.isPresent()) {
+      use(settings, known, name, key -> SecretStore.text(last.get(), key));
+    }
   }
 
   /** A certificate for all nodes that somebody else looks after is the operator's, too. */

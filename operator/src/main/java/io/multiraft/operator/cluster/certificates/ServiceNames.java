@@ -20,8 +20,13 @@ final class ServiceNames {
 
   private static final int MAX_SECRET_BYTES = 1 << 20;
 
-  /** What these certificates and their keys take besides the names in {@link #spread}. */
-  private static final int OVERHEAD_BYTES = 150_000;
+  /** The most that the certificate for clients who ask for no name takes, with its key. */
+  private static final int BYTES_WITHOUT_DOT = 45_000;
+
+  /** A Service's share of a certificate and its key, besides its names; and that of all. */
+  private static final int BYTES_EACH = 40;
+
+  private static final int MAX_BYTES_OF_ALL = 100_000;
 
   private static final int SERVICES_EACH = 64;
 
@@ -57,7 +62,8 @@ final class ServiceNames {
    * @param usedBytes of the Secret, by everything else
    */
   static List<String> thatFit(Collection<String> services, int usedBytes) {
-    int beforeBase64 = (MAX_SECRET_BYTES - OVERHEAD_BYTES - usedBytes) / 4 * 3;
+    int reserved = BYTES_WITHOUT_DOT + Math.min(BYTES_EACH * services.size(), MAX_BYTES_OF_ALL);
+    int beforeBase64 = (MAX_SECRET_BYTES - reserved - usedBytes) / 4 * 3;
     int room = Math.min(MAX_CHARACTERS, beforeBase64);
     List<String> some = new ArrayList<>();
     int characters = 0;
