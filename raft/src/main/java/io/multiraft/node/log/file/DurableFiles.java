@@ -6,6 +6,9 @@ import java.nio.file.Path;
 
 /** Replaces files atomically and durably. */
 public final class DurableFiles {
+  /** Of a file that is being received. */
+  public static final String PART_SUFFIX = ".part";
+
   public static final String TEMPORARY_SUFFIX = ".tmp";
 
   private DurableFiles() {}
@@ -44,11 +47,11 @@ public final class DurableFiles {
     files.syncDirectory(directory);
   }
 
-  /** Deletes temporary files left by a crash. */
+  /** Deletes temporary and partly received files left by a crash. */
   public static void deleteLeftovers(FileLayer files, Path directory) throws IOException {
     boolean deleted = false;
     for (String name : files.list(directory)) {
-      if (name.endsWith(TEMPORARY_SUFFIX)) {
+      if (name.endsWith(TEMPORARY_SUFFIX) || name.endsWith(PART_SUFFIX)) {
         files.delete(directory.resolve(name));
         deleted = true;
       }

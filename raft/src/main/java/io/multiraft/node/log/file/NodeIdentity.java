@@ -102,6 +102,7 @@ public final class NodeIdentity implements AutoCloseable {
               "%s belongs to node %d, but this node was started with id %d"
                   .formatted(directory, last.nodeId, nodeId));
         }
+        freeSpace(files, directory);
         next =
             new NodeIdentity(
                 nodeId,
@@ -124,6 +125,15 @@ public final class NodeIdentity implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       lock.close();
       throw e;
+    }
+  }
+
+  /** Before the first write, which a disk that is full of leftovers would refuse at each start. */
+  private static void freeSpace(FileLayer files, Path directory) throws IOException {
+    for (String name : List.of(SegmentName.DIRECTORY, SNAPSHOTS_DIRECTORY)) {
+      if (files.exists(directory.resolve(name))) {
+        DurableFiles.deleteLeftovers(files, directory.resolve(name));
+      }
     }
   }
 

@@ -10,9 +10,6 @@ import java.util.Optional;
 record SnapshotName(int groupId, long index, long term) {
   static final String SUFFIX = ".snap";
 
-  /** A snapshot that is being received from another node. */
-  static final String PART_SUFFIX = ".part";
-
   static final Comparator<SnapshotName> NEWEST_FIRST =
       Comparator.comparingLong(SnapshotName::index)
           .thenComparingLong(SnapshotName::term)

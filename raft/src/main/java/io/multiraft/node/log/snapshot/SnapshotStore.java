@@ -77,12 +77,7 @@ public final class SnapshotStore {
   private void load() throws IOException {
     DurableFiles.deleteLeftovers(files, directory);
     for (String file : files.list(directory)) {
-      Optional<SnapshotName> name = SnapshotName.parse(file);
-      if (name.isPresent()) {
-        add(name.get());
-      } else if (file.endsWith(SnapshotName.PART_SUFFIX)) {
-        files.delete(directory.resolve(file));
-      }
+      SnapshotName.parse(file).ifPresent(this::add);
     }
     for (int groupId : List.copyOf(byGroup.keySet())) {
       deleteOld(groupId);
@@ -151,7 +146,7 @@ public final class SnapshotStore {
       throws IOException {
     requireSpace(fileBytes);
     SnapshotName name = new SnapshotName(groupId, index, term);
-    return new PartialSnapshot(this, name, uid, createPending(name, SnapshotName.PART_SUFFIX));
+    return new PartialSnapshot(this, name, uid, createPending(name, DurableFiles.PART_SUFFIX));
   }
 
   /**
@@ -163,7 +158,7 @@ public final class SnapshotStore {
    */
   public PartialSnapshot receiveBackup(int groupId) throws IOException {
     SnapshotName name = new SnapshotName(groupId, 0, 0);
-    return new PartialSnapshot(this, name, "", createPending(name, SnapshotName.PART_SUFFIX));
+    return new PartialSnapshot(this, name, "", createPending(name, DurableFiles.PART_SUFFIX));
   }
 
   /** Deletes the group's snapshots that end before this entry. */

@@ -3,6 +3,7 @@ package io.multiraft.node.log.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.log.NodeLog;
 import io.multiraft.node.log.NodeLogConfig;
 import io.multiraft.node.raft.Boot;
@@ -41,6 +42,24 @@ class NodeIdentityTest {
         assertThat(next.bootNumber()).isEqualTo(boot);
       }
     }
+  }
+
+  @Test
+  void deletesLeftoversBeforeItWritesToAFullDisk() throws Exception {
+    SimulatedFiles files = new SimulatedFiles();
+    Path directory = Path.of("/data");
+    NodeIdentity.open(files, directory, 4).close();
+    for (String name : List.of("wal/spare-1.tmp", "snapshots/a.part", "snapshots/b.snap")) {
+      files.createDirectories(directory.resolve(name).getParent());
+      files.create(directory.resolve(name)).close();
+    }
+    files.fill();
+
+    assertThatThrownBy(() -> NodeIdentity.open(files, directory, 4))
+        .isInstanceOf(IOException.class);
+
+    assertThat(files.list(directory.resolve("wal"))).isEmpty();
+    assertThat(files.list(directory.resolve("snapshots"))).containsExactly("b.snap");
   }
 
   @Test
