@@ -64,7 +64,7 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
   public List<EventSource<?, RaftBackup>> prepareEventSources(
       EventSourceContext<RaftBackup> context) {
     all = context.getPrimaryCache();
-    lifecycle = new ResourceLifecycle<>(all::get, this::forget);
+    lifecycle = new ResourceLifecycle<>(all::get, writer::forgetIfShown, this::forget);
     return List.of(lifecycle, ends);
   }
 

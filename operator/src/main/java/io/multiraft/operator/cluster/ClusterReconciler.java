@@ -117,7 +117,8 @@ public final class ClusterReconciler implements Reconciler<RaftCluster> {
   @Override
   public List<EventSource<?, RaftCluster>> prepareEventSources(
       EventSourceContext<RaftCluster> context) {
-    lifecycle = new ResourceLifecycle<>(context.getPrimaryCache()::get, this::forget);
+    lifecycle =
+        new ResourceLifecycle<>(context.getPrimaryCache()::get, cluster -> {}, this::forget);
     return List.of(
         lifecycle,
         nodeEvents,

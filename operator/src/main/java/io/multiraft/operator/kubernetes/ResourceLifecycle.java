@@ -27,17 +27,22 @@ public final class ResourceLifecycle<T extends HasMetadata> extends SimpleInboun
   private static final Duration AFTER_DELETION = Duration.ofSeconds(1);
 
   private final Function<ResourceID, Optional<T>> cache;
+  private final Consumer<T> onCached;
   private final Consumer<T> onDeleted;
   private final Map<ResourceID, T> reconciled = new HashMap<>();
   private final Set<ResourceID> running = new HashSet<>();
 
   /**
+   * @param onCached called with the cached version of a reconciled resource when that may have
+   *     changed, but never during its reconcile; must not block
    * @param onDeleted called once for each reconciled resource that is deleted or marked for
    *     deletion; must not block
    */
-  public ResourceLifecycle(Function<ResourceID, Optional<T>> cache, Consumer<T> onDeleted) {
+  public ResourceLifecycle(
+      Function<ResourceID, Optional<T>> cache, Consumer<T> onCached, Consumer<T> onDeleted) {
     super("lifecycle");
     this.cache = cache;
+    this.onCached = onCached;
     this.onDeleted = onDeleted;
   }
 
@@ -61,7 +66,7 @@ public final class ResourceLifecycle<T extends HasMetadata> extends SimpleInboun
     while (running.contains(id)) {
       wait();
     }
-    Optional<T> resource = reportDeletion(id);
+    Optional<T> resource = refresh(id);
     resource.ifPresent(current -> reconciled.put(id, current));
     running.add(id);
     return resource;
@@ -70,7 +75,7 @@ public final class ResourceLifecycle<T extends HasMetadata> extends SimpleInboun
   private synchronized void end(ResourceID id) {
     running.remove(id);
     notifyAll();
-    reportDeletion(id);
+    refresh(id);
   }
 
   /** After a broken watch, a new resource arrives as an update, which the SDK may filter out. */
@@ -89,17 +94,20 @@ public final class ResourceLifecycle<T extends HasMetadata> extends SimpleInboun
 
   private synchronized void changed(ResourceID id) {
     if (reconciled.containsKey(id) && !running.contains(id)) {
-      reportDeletion(id);
+      refresh(id);
     }
   }
 
-  /** Returns the resource that has the name now. */
-  private Optional<T> reportDeletion(ResourceID id) {
+  /** Reports what has changed, and returns the resource that has the name now. */
+  private Optional<T> refresh(ResourceID id) {
     Optional<T> current = cache.apply(id).filter(one -> !one.isMarkedForDeletion());
     T last = reconciled.get(id);
     if (last != null && current.filter(one -> hasSameUid(one, last)).isEmpty()) {
       reconciled.remove(id);
       onDeleted.accept(last);
+    } else if (last != null) {
+      reconciled.put(id, current.orElseThrow()); // so that only one version is in memory
+      onCached.accept(current.orElseThrow());
     }
     return current;
   }

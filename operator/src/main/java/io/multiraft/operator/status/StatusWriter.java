@@ -37,16 +37,15 @@ public final class StatusWriter<S, T extends CustomResource<?, S>> {
 
   /** The newer of what the informer shows and what was written last. */
   public T freshest(T cached) {
-    String uid = cached.getMetadata().getUid();
-    T own = written.get(uid);
-    if (own == null) {
-      return cached;
-    }
-    if (ResourceVersions.compare(version(own), version(cached)) <= 0) {
-      written.remove(uid, own);
-      return cached;
-    }
-    return own;
+    forgetIfShown(cached);
+    return written.getOrDefault(cached.getMetadata().getUid(), cached);
+  }
+
+  /** Frees the last write if the informer shows it. No reconcile may hold an older version. */
+  public void forgetIfShown(T cached) {
+    written.computeIfPresent(
+        cached.getMetadata().getUid(),
+        (uid, own) -> ResourceVersions.compare(version(own), version(cached)) <= 0 ? null : own);
   }
 
   /**

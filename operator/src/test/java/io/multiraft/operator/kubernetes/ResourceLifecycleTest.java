@@ -20,10 +20,12 @@ class ResourceLifecycleTest {
   private final RaftCluster first = cluster("first");
   private final RaftCluster second = cluster("second");
   private final List<String> calls = new CopyOnWriteArrayList<>();
+  private final List<RaftCluster> shown = new CopyOnWriteArrayList<>();
   private volatile RaftCluster cached = first;
   private final ResourceLifecycle<RaftCluster> lifecycle =
       new ResourceLifecycle<>(
           id -> Optional.ofNullable(cached),
+          shown::add,
           gone -> calls.add("deleted " + gone.getMetadata().getUid()));
 
   private static RaftCluster cluster(String uid) {
@@ -46,6 +48,23 @@ class ResourceLifecycleTest {
   private void deleteFirst() {
     cached = null;
     lifecycle.onResourceDeleted(first);
+  }
+
+  @Test
+  void reportsNewVersionsOnlyBetweenReconciles() throws Exception {
+    RaftCluster written = cluster("first");
+    reconcile(
+        first,
+        () -> {
+          cached = written;
+          lifecycle.onResourceUpdated(written, first);
+          assertThat(shown).as("the reconcile still has the old one").isEmpty();
+        });
+    assertThat(shown).singleElement().isSameAs(written);
+
+    cached = cluster("first");
+    lifecycle.onResourceUpdated(cached, written);
+    assertThat(shown).last().isSameAs(cached);
   }
 
   @Test
