@@ -58,6 +58,12 @@
   labels: {severity: warning}
   annotations:
     summary: '{{ $value }} RaftBackups have failed to take or delete backups for an hour ({{ $labels.reason }}).'
+- alert: MultiraftBackupsLate
+  expr: max(multiraft_operator_backup_delay_seconds) > 3600
+  for: 15m
+  labels: {severity: warning}
+  annotations:
+    summary: A backup has been due for {{ $value | humanizeDuration }}; the operator does not keep up with the schedules.
 - alert: MultiraftOperatorAbsent
   expr: absent(multiraft_operator_resources)
   for: 10m

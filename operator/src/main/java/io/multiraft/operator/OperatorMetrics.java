@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.multiraft.crds.Condition;
 import io.multiraft.crds.RaftBackup;
+import io.multiraft.crds.RaftBackupStatus;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.crds.RaftGroupStatus;
@@ -15,6 +16,8 @@ import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Conditions;
 import io.multiraft.operator.status.Reason;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +68,11 @@ final class OperatorMetrics implements Metrics {
         .help("Resources for which the operator cannot write or use an object, such as a Secret")
         .labelNames("kind")
         .callback(this::countBlocked)
+        .register(registry.getPrometheusRegistry());
+    GaugeWithCallback.builder()
+        .name("multiraft_operator_backup_delay_seconds")
+        .help("Seconds for which the most overdue backup that has not failed has been due")
+        .callback(this::longestDue)
         .register(registry.getPrometheusRegistry());
     GaugeWithCallback.builder()
         .name("multiraft_operator_health")
@@ -143,6 +151,27 @@ final class OperatorMetrics implements Metrics {
     return conditions.stream().anyMatch(condition -> BLOCKING.contains(condition.reason()));
   }
 
+  private void longestDue(GaugeWithCallback.Callback gauge) {
+    Controller<?> backups = controllers.get(HasMetadata.getKind(RaftBackup.class));
+    if (backups != null) {
+      Instant now = Instant.now();
+      gauge.call(
+          (double)
+              resources(backups)
+                  .mapToLong(backup -> secondsDue(((RaftBackup) backup).getStatus(), now))
+                  .reduce(0, Math::max));
+    }
+  }
+
+  /** One that fails has an alert of its own. */
+  static long secondsDue(RaftBackupStatus status, Instant now) {
+    boolean waits =
+        status != null
+            && status.nextTime() != null
+            && Conditions.isTrue(status.conditions(), ConditionType.HEALTHY);
+    return waits ? Duration.between(Instant.parse(status.nextTime()), now).toSeconds() : 0;
+  }
+
   private void countReasons(GaugeWithCallback.Callback gauge) {
     controllers.forEach(
         (kind, controller) ->
@@ -160,10 +189,7 @@ final class OperatorMetrics implements Metrics {
       return;
     }
     Map<String, Long> counts =
-        groups
-            .getEventSourceManager()
-            .getControllerEventSource()
-            .list(resource -> true)
+        resources(groups)
             .flatMap(resource -> space(((RaftGroup) resource).getStatus()).stream())
             .collect(Collectors.groupingBy(text -> text, Collectors.counting()));
     SPACE.forEach(space -> gauge.call(counts.getOrDefault(space, 0L), space));
@@ -190,11 +216,11 @@ final class OperatorMetrics implements Metrics {
   }
 
   private static Stream<List<Condition>> conditions(Controller<?> controller) {
-    return controller
-        .getEventSourceManager()
-        .getControllerEventSource()
-        .list(resource -> true)
-        .map(resource -> conditions(resource));
+    return resources(controller).map(resource -> conditions(resource));
+  }
+
+  private static Stream<? extends HasMetadata> resources(Controller<?> controller) {
+    return controller.getEventSourceManager().getControllerEventSource().list(resource -> true);
   }
 
   private static List<Condition> conditions(HasMetadata resource) {

@@ -3,6 +3,7 @@ package io.multiraft.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.crds.Condition;
+import io.multiraft.crds.RaftBackupStatus;
 import io.multiraft.crds.RaftGroupStatus;
 import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Conditions;
@@ -56,6 +57,23 @@ class OperatorMetricsTest {
             OperatorMetrics.isBlocked(Conditions.merge(null, List.of(refused), 1, Instant.EPOCH)))
         .isTrue();
     assertThat(OperatorMetrics.isBlocked(unavailable(Reason.NO_LEADER))).isFalse();
+  }
+
+  @Test
+  void onlyBackupsThatWaitForTheirTurnAreDelayed() {
+    Instant now = Instant.EPOCH.plusSeconds(90);
+    Finding healthy = Finding.yes(ConditionType.HEALTHY, Reason.NO_PROBLEMS);
+    Finding failed = Finding.no(ConditionType.HEALTHY, Reason.BACKUP_FAILED, "no");
+    String due = Instant.EPOCH.toString();
+    assertThat(OperatorMetrics.secondsDue(backup(due, healthy), now)).isEqualTo(90);
+    assertThat(OperatorMetrics.secondsDue(backup(due, failed), now)).isZero();
+    assertThat(OperatorMetrics.secondsDue(backup(null, healthy), now)).as("paused").isZero();
+    assertThat(OperatorMetrics.secondsDue(null, now)).isZero();
+  }
+
+  private static RaftBackupStatus backup(String nextTime, Finding health) {
+    return new RaftBackupStatus(
+        1L, null, nextTime, null, Conditions.merge(null, List.of(health), 1, Instant.EPOCH));
   }
 
   private static List<Condition> unavailable(Reason reason) {

@@ -48,6 +48,9 @@ final class ChartMonitoring {
                   now -> health(now, "RaftCluster", Reason.ORPHANED_GROUPS)),
               entry("MultiraftBackupsFail", now -> health(now, "RaftBackup", Reason.BACKUP_FAILED)),
               entry(
+                  "MultiraftBackupsLate",
+                  now -> now.with("multiraft_operator_backup_delay_seconds", Map.of(), 4_000)),
+              entry(
                   "MultiraftOperatorAbsent",
                   now -> now.without(name -> name.startsWith("multiraft_operator_"))),
               entry(

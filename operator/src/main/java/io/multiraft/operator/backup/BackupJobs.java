@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lists storages and takes backups outside the reconcilers' threads: at most {@value #AT_ONCE} of
- * each at a time, one for each name of a RaftBackup. Keeps each result until a reconcile reads it.
- * Thread-safe.
+ * each and as many retries at a time, one for each name of a RaftBackup. Keeps each result until a
+ * reconcile reads it. Thread-safe.
  */
 final class BackupJobs implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackupJobs.class);
@@ -137,6 +137,9 @@ final class BackupJobs implements AutoCloseable {
   /** Restores wait for listings, so these must not queue behind backups. */
   private final ScheduledExecutorService listings = threads("backup-listing-");
 
+  /** A storage that does not answer holds a thread for minutes at each try. */
+  private final ScheduledExecutorService retries = threads("backup-retry-");
+
   /**
    * @param onEnd called when a job has ended, on its thread
    */
@@ -196,7 +199,9 @@ final class BackupJobs implements AutoCloseable {
     String uid = backup.getMetadata().getUid();
     byUid.put(uid, new Seen(generation, true, before.listing(), before.failure()));
     busyNames.add(name(backup));
-    threads.schedule(
+    boolean hasFailed = before.failure().filter(last -> last.count() > 0).isPresent();
+    ScheduledExecutorService chosen = hasFailed ? retries : threads;
+    chosen.schedule(
         () -> {
           Seen after = byUid.containsKey(uid) ? run(backup, job, before) : before;
           busyNames.remove(name(backup));
@@ -253,8 +258,12 @@ final class BackupJobs implements AutoCloseable {
   public void close() {
     listings.shutdownNow();
     backups.shutdownNow();
+    retries.shutdownNow();
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_END_SECONDS);
     try {
-      backups.awaitTermination(LONGEST_END_SECONDS, TimeUnit.SECONDS);
+      for (ScheduledExecutorService threads : List.of(backups, retries)) {
+        threads.awaitTermination(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

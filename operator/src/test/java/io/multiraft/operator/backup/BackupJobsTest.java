@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -224,6 +226,29 @@ class BackupJobsTest {
       jobs.beginListing(listed, () -> empty);
       assertThat(ended).succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS)).isSameAs(listed);
       result.complete(empty);
+    }
+  }
+
+  @Test
+  void backupsDoNotWaitForStoragesThatKeepFailing() throws Exception {
+    StorageListing empty = new StorageListing(Instant.now(), List.of(), List.of());
+    CompletableFuture<StorageListing> hanging = new CompletableFuture<>();
+    BlockingQueue<RaftBackup> ended = new LinkedBlockingQueue<>();
+    try (BackupJobs jobs = new BackupJobs(ended::add)) {
+      for (RaftBackup dead : List.of(resource("dead", "b"), resource("gone", "c"))) {
+        jobs.beginBackup(
+            Duration.ZERO,
+            dead,
+            () -> {
+              throw new IOException("timed out");
+            });
+        assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isSameAs(dead);
+        jobs.beginBackup(Duration.ZERO, dead, hanging::join);
+      }
+      RaftBackup healthy = resource("once", "a");
+      jobs.beginBackup(Duration.ZERO, healthy, () -> empty);
+      assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isSameAs(healthy);
+      hanging.complete(empty);
     }
   }
 }
