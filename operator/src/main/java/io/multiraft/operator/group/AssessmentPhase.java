@@ -104,7 +104,7 @@ final class AssessmentPhase {
       memberStep
           .originFindings(context.group, context.members.voters())
           .forEach(finding -> add(context, Optional.of(finding)));
-      if (Origin.of(context.group) == Origin.BACKUP) {
+      if (Origin.of(context.group) == Origin.BACKUP && !memberStep.isRestoring(context.group)) {
         context.reconcileWithin(
             Optional.of(RestoreCalls.RETRY_INTERVAL)); // a failed call is repeated
       }

@@ -100,10 +100,14 @@ public final class FirstMembersStep {
         int serverId = member.planned().serverId();
         calls.add(key, member.node(), AddGroupRequests.join(group, plan, serverId));
       } else if (origin == Origin.BACKUP && plan.isFirst(member.planned())) {
-        Optional.ofNullable(observer.view(key, member.node()))
-            .ifPresent(node -> restores.restore(group, plan, node));
+        restores.restore(group, plan, () -> observer.view(key, member.node()));
       }
     }
+  }
+
+  /** Whether the group's backup is being sent to its first member, or waits for its turn. */
+  boolean isRestoring(RaftGroup group) {
+    return restores.isUnderWay(group.getMetadata().getUid());
   }
 
   /** What is said of a group with members on nodes that others refuse. */

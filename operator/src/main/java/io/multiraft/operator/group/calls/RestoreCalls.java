@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,19 +83,34 @@ public final class RestoreCalls implements AutoCloseable {
     this.onAnswer = onAnswer;
   }
 
-  /** Makes the group on the node of its first member, unless that is under way or was refused. */
-  public void restore(RaftGroup group, GroupPlan plan, NodeView node) {
-    if (!begin(group.getMetadata().getUid(), node.boot())) {
+  /**
+   * Makes the group on the node of its first member, unless that is under way or was refused.
+   *
+   * @param node as it is now, or null: its pod may be replaced while thousands wait for their turn
+   */
+  public void restore(RaftGroup group, GroupPlan plan, Supplier<NodeView> node) {
+    String uid = group.getMetadata().getUid();
+    NodeView first = node.get();
+    if (first == null || !begin(uid, first.boot())) {
       return;
     }
     threads.execute(
         () -> {
-          State state = call(group, plan, node);
+          NodeView now = node.get();
+          State state =
+              now != null && now.isPresent() && isUnderWay(uid)
+                  ? call(group, plan, now)
+                  : failed(first.podName() + " does not answer");
           synchronized (this) {
-            byUid.replace(group.getMetadata().getUid(), state);
+            byUid.replace(uid, state);
           }
           onAnswer.accept(GroupPlan.name(group));
         });
+  }
+
+  /** Whether a call runs or waits for its turn; its end is reported. */
+  public synchronized boolean isUnderWay(String uid) {
+    return byUid.get(uid) instanceof State.UnderWay;
   }
 
   private synchronized boolean begin(String uid, String boot) {

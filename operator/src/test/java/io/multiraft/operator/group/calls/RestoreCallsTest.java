@@ -25,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,7 +87,7 @@ class RestoreCallsTest {
   }
 
   private void restore() {
-    calls.restore(GROUP, GroupPlan.of(GROUP).orElseThrow(), NODE);
+    calls.restore(GROUP, GroupPlan.of(GROUP).orElseThrow(), () -> NODE);
   }
 
   /** Of the group, whose first member is in this state. */
@@ -146,5 +147,28 @@ class RestoreCallsTest {
     awaitEnd();
     assertThat(calls.failure("u")).isEmpty();
     assertThat(calls.refusal("u", NODE.boot())).isEmpty();
+  }
+
+  @Test
+  void waitingCallsOfDeletedGroupsAndForLostNodesAreSkipped() {
+    AtomicReference<NodeView> node = new AtomicReference<>(NODE);
+    for (String uid : List.of("runs", "runs too", "deleted", "on a lost node")) {
+      RaftGroup group = Serialization.clone(GROUP);
+      group.getMetadata().setUid(uid);
+      calls.restore(
+          group, GroupPlan.of(group).orElseThrow(), uid.contains("lost") ? node::get : () -> NODE);
+    }
+    await().atMost(Duration.ofSeconds(30)).until(() -> opened.get() == 2);
+    calls.forget("deleted");
+    node.set(Views.lost(1, List.of()));
+
+    for (int i = 0; i < 2; i++) {
+      storage.add(InputStream::nullInputStream);
+      answers.add(CompletableFuture.completedFuture(null));
+    }
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> ended.size() == 4);
+    assertThat(opened).hasValue(2);
+    assertThat(calls.failure("on a lost node")).contains("demo-0 does not answer");
   }
 }
