@@ -82,7 +82,7 @@ final class DrainCommand implements Runnable {
   /** The admin API of the node that the user names. */
   static NodeApi open(KubectlRaft raft, String name) {
     Kubectl kubectl = raft.kubectl();
-    Resources resources = Resources.read(kubectl, raft.scope());
+    Resources resources = Resources.readWithoutGroups(kubectl, raft.scope());
     Pod pod = Selection.node(resources, name);
     Cluster cluster = Selection.cluster(resources, pod.cluster());
     return NodeApi.open(kubectl, pod, Credentials.of(kubectl, cluster));

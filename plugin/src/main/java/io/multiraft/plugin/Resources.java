@@ -181,7 +181,7 @@ record Resources(List<Cluster> clusters, List<Group> groups, List<Pod> pods) {
         group,
         there -> {
           try {
-            return read(kubectl, List.of("--namespace=" + there));
+            return readWithoutGroups(kubectl, List.of("--namespace=" + there));
           } catch (CommandFailure e) {
             if (e.getMessage().contains("forbidden")) {
               return fromStatusOf(group);
