@@ -34,7 +34,7 @@ final class CompactionOptions {
             "N",
             Long.class,
             "Size of the node's log beyond which groups compact even what slow followers"
-                + " need; default 1073741824. The log never gets more than a quarter of the disk.");
+                + " need; default 1073741824. At most a quarter of the disk's size at the start.");
   }
 
   SnapshotConfig snapshots() {

@@ -28,7 +28,7 @@ final class LogCompactor {
   private static final String DISTANCE_ADVICE = "raise the snapshot distance to keep more entries";
   private static final String FULL_LOG_ADVICE =
       "the node's log has reached its bound; raise maxLogBytes (--max-log-bytes), enlarge a disk"
-          + " of less than four times that size, or write less until the server has caught up";
+          + " of less than four times that size and restart, or write less until the server has caught up";
 
   private final ReplicaHandle group;
   private final MemberLog log;
