@@ -158,6 +158,7 @@ final class OperatorMetrics implements Metrics {
       gauge.call(
           (double)
               resources(backups)
+                  .filter(backup -> !backup.isMarkedForDeletion())
                   .mapToLong(backup -> secondsDue(((RaftBackup) backup).getStatus(), now))
                   .reduce(0, Math::max));
     }

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lists storages and takes backups outside the reconcilers' threads: at most {@value #AT_ONCE} of
- * each and as many retries at a time, one for each name of a RaftBackup. Keeps each result until a
- * reconcile reads it. Thread-safe.
+ * each and as many retries of backups at a time, one for each name of a RaftBackup. Keeps each
+ * result until a reconcile reads it. Thread-safe.
  */
 final class BackupJobs implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackupJobs.class);
@@ -190,7 +190,8 @@ final class BackupJobs implements AutoCloseable {
 
   /** The same for a backup. It counts as running at once, and holds no thread while it waits. */
   void beginBackup(Duration delay, RaftBackup backup, Job job) {
-    begin(backups, delay, backup, job);
+    boolean hasFailed = seen(backup).failure().filter(last -> last.count() > 0).isPresent();
+    begin(hasFailed ? retries : backups, delay, backup, job);
   }
 
   private void begin(ScheduledExecutorService threads, Duration delay, RaftBackup backup, Job job) {
@@ -199,9 +200,7 @@ final class BackupJobs implements AutoCloseable {
     String uid = backup.getMetadata().getUid();
     byUid.put(uid, new Seen(generation, true, before.listing(), before.failure()));
     busyNames.add(name(backup));
-    boolean hasFailed = before.failure().filter(last -> last.count() > 0).isPresent();
-    ScheduledExecutorService chosen = hasFailed ? retries : threads;
-    chosen.schedule(
+    threads.schedule(
         () -> {
           Seen after = byUid.containsKey(uid) ? run(backup, job, before) : before;
           busyNames.remove(name(backup));

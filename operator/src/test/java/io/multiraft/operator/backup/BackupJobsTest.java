@@ -230,7 +230,7 @@ class BackupJobsTest {
   }
 
   @Test
-  void backupsDoNotWaitForStoragesThatKeepFailing() throws Exception {
+  void othersDoNotWaitForBackupsThatKeepFailing() throws Exception {
     StorageListing empty = new StorageListing(Instant.now(), List.of(), List.of());
     CompletableFuture<StorageListing> hanging = new CompletableFuture<>();
     BlockingQueue<RaftBackup> ended = new LinkedBlockingQueue<>();
@@ -248,6 +248,16 @@ class BackupJobsTest {
       RaftBackup healthy = resource("once", "a");
       jobs.beginBackup(Duration.ZERO, healthy, () -> empty);
       assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isSameAs(healthy);
+      jobs.beginListing(
+          healthy,
+          () -> {
+            throw new IOException("no Secret yet");
+          });
+      assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isSameAs(healthy);
+      jobs.beginListing(healthy, () -> empty);
+      assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
+          .as("a restore may wait for this one")
+          .isSameAs(healthy);
       hanging.complete(empty);
     }
   }

@@ -81,11 +81,19 @@ class NodeCertificatesTest {
                   .build());
       objects.replaceAll((path, json) -> path.endsWith("/demo-nodes-tls") ? ofAnother : json);
 
+      objects.keySet().removeIf(path -> path.endsWith("/demo-ca"));
+      SecretStore secrets = new SecretStore(api.client());
+      Optional<Secret> trusted = secrets.read("default", "demo-admin");
+
       ClusterCertificates restarted = certificates(api);
       assertThatThrownBy(() -> restarted.ensure(Settings.of("{}")))
           .isInstanceOf(ObjectApplier.NameTakenException.class);
 
       assertThat(restarted.access(DEMO).orElseThrow().context()).isPresent();
+      assertThat(secrets.read("default", "demo-admin"))
+          .as("the nodes do not know the new authority")
+          .isPresent()
+          .isEqualTo(trusted);
     }
   }
 }

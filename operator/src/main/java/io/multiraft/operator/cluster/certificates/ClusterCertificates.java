@@ -336,7 +336,10 @@ public final class ClusterCertificates {
 
   private void useLast(ClusterSettings settings, Known known) throws UnusableSecretException {
     String name = settings.adminSecretName();
-    Optional<Secret> last = secrets.read(settings.namespace(), name);
+    Optional<Secret> last =
+        secrets
+            .read(settings.namespace(), name)
+            .filter(one -> SecretStore.isOurs(one, settings.metadata(name)));
     if (last.isPresent()) {
       use(settings, known, name, key -> SecretStore.text(last.get(), key));
     }
