@@ -2,7 +2,6 @@ package io.multiraft.node.etcd;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.AuthDisableRequest;
 import io.etcd.jetcd.api.AuthDisableResponse;
 import io.etcd.jetcd.api.AuthEnableRequest;
@@ -49,6 +48,7 @@ import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvError;
 import io.multiraft.node.kv.KvException;
 import io.multiraft.node.kv.KvResult;
+import io.multiraft.node.kv.UserOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,8 +58,6 @@ import java.util.function.Function;
 final class AuthService extends AuthGrpc.AuthImplBase {
   /** {@code AuthUserAddRequest.options}, which the generated classes do not have. */
   private static final int OPTIONS_FIELD = 3;
-
-  private static final int NO_PASSWORD_FIELD = 1;
 
   /** {@code AuthUserChangePasswordRequest.hashedPassword}, which they do not have either. */
   private static final int HASHED_PASSWORD_FIELD = 3;
@@ -211,20 +209,11 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   private static boolean isWithoutPassword(AuthUserAddRequest request) {
-    for (ByteString options :
-        request.getUnknownFields().getField(OPTIONS_FIELD).getLengthDelimitedList()) {
-      try {
-        if (UnknownFieldSet.parseFrom(options)
-            .getField(NO_PASSWORD_FIELD)
-            .getVarintList()
-            .contains(1L)) {
-          return true;
-        }
-      } catch (com.google.protobuf.InvalidProtocolBufferException e) {
-        return false;
-      }
+    try {
+      return UserOptions.hasNoPassword(request, OPTIONS_FIELD);
+    } catch (com.google.protobuf.InvalidProtocolBufferException e) {
+      return false;
     }
-    return false;
   }
 
   @Override

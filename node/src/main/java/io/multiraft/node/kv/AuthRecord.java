@@ -11,7 +11,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.TreeMap;
 
 /**
@@ -25,8 +24,6 @@ import java.util.TreeMap;
 final class AuthRecord {
   /** {@code User.options}, which the generated classes do not have. */
   private static final int OPTIONS_FIELD = 4;
-
-  private static final int NO_PASSWORD_FIELD = 1;
 
   /** Not a bcrypt hash, so no password matches it. */
   private static final ByteString UNUSABLE_HASH = ByteString.copyFromUtf8("*");
@@ -83,7 +80,7 @@ final class AuthRecord {
     UnknownFieldSet options =
         UnknownFieldSet.newBuilder()
             .addField(
-                NO_PASSWORD_FIELD,
+                UserOptions.NO_PASSWORD_FIELD,
                 UnknownFieldSet.Field.newBuilder()
                     .addVarint(user.passwordHash().isEmpty() ? 1 : 0)
                     .build())
@@ -118,21 +115,12 @@ final class AuthRecord {
   static User parseUser(byte[] bytes) throws IOException {
     try {
       User user = User.parseFrom(bytes);
-      return user.getPassword().isEmpty() && !hasNoPasswordOption(user)
+      return user.getPassword().isEmpty() && !UserOptions.hasNoPassword(user, OPTIONS_FIELD)
           ? user.toBuilder().setPassword(UNUSABLE_HASH).build()
           : user;
     } catch (InvalidProtocolBufferException e) {
       throw new IOException("damaged etcd database file: invalid user", e);
     }
-  }
-
-  private static boolean hasNoPasswordOption(User user) throws InvalidProtocolBufferException {
-    List<ByteString> options =
-        user.getUnknownFields().getField(OPTIONS_FIELD).getLengthDelimitedList();
-    return UnknownFieldSet.parseFrom(ByteString.copyFrom(options))
-        .getField(NO_PASSWORD_FIELD)
-        .getVarintList()
-        .contains(1L);
   }
 
   static Role parseRole(byte[] bytes) throws IOException {

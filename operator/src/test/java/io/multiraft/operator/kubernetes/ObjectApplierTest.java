@@ -43,4 +43,21 @@ class ObjectApplierTest {
       assertThat(writes(api)).as("nothing is remembered").isEqualTo(2);
     }
   }
+
+  /** With thousands of groups, the results would be a second copy of all their objects. */
+  @Test
+  void keepsAResultOnlyUntilTheInformerShowsIt() throws Exception {
+    ServiceAccount wanted = Services.serviceAccount(Settings.of("{}"));
+    try (FakeApiServer api = new FakeApiServer(ObjectApplierTest::take)) {
+      ObjectApplier applier = new ObjectApplier(api.client());
+      ServiceAccount written = applier.apply(wanted, null);
+      ServiceAccount older = Serialization.clone(written);
+      older.getMetadata().setResourceVersion("0");
+      assertThat(applier.apply(wanted, older)).isSameAs(written);
+
+      applier.apply(wanted, Serialization.clone(written));
+
+      assertThat(applier.apply(wanted, older)).as("the result is gone").isSameAs(older);
+    }
+  }
 }

@@ -19,11 +19,6 @@ import java.util.function.Supplier;
  */
 public record MemberChannel(int groupId, Supplier<RaftServer> member, BooleanSupplier nodeEnded)
     implements GroupChannel {
-  /** For a node that may start again. */
-  public MemberChannel(int groupId, Supplier<RaftServer> member) {
-    this(groupId, member, () -> false);
-  }
-
   @Override
   public CompletableFuture<byte[]> append(byte[] command) {
     try {

@@ -59,7 +59,7 @@ class ExactlyOnceTest {
     for (int i = 0; i < CLIENTS; i++) {
       SimulatedGroup.Member member = group.members.get(i % 3 + 1);
       clients.add(
-          new TypedGroup(new MemberChannel(1, () -> member), group.time)
+          new TypedGroup(new MemberChannel(1, () -> member, () -> false), group.time)
               .exactlyOnce(Duration.ofSeconds(group.random.nextInt(1, 20))));
     }
     List<CompletableFuture<Integer>> writes = new ArrayList<>();
@@ -120,7 +120,8 @@ class ExactlyOnceTest {
     before.add(1, MACHINES);
     after.add(1, MACHINES);
     AtomicReference<RaftServer> member = new AtomicReference<>(before.members.get(1));
-    RaftGroup connection = new TypedGroup(new MemberChannel(1, member::get), after.time);
+    RaftGroup connection =
+        new TypedGroup(new MemberChannel(1, member::get, () -> false), after.time);
     RaftGroup old = connection.exactlyOnce(ChronoUnit.FOREVER.getDuration());
     RaftGroup recent = connection.exactlyOnce(ChronoUnit.FOREVER.getDuration());
     old.write(APPLY, 1);
@@ -152,7 +153,8 @@ class ExactlyOnceTest {
           return group.members.get(1);
         };
     RaftGroup client =
-        new TypedGroup(new MemberChannel(1, member), group.time).exactlyOnce(Duration.ofMinutes(1));
+        new TypedGroup(new MemberChannel(1, member, () -> false), group.time)
+            .exactlyOnce(Duration.ofMinutes(1));
 
     CompletableFuture<Integer> write = client.write(APPLY, 1);
     CompletableFuture<Void> ready = client.ready();

@@ -101,7 +101,8 @@ class MemberChannelTest {
                 new Class<?>[] {StateMachine.class},
                 (proxy, method, arguments) -> null);
     assertThat(failureOf(group.write(PUT, 1))).isEqualTo(Kind.PERMANENT);
-    assertThat(failureOf(LevelRaise.start(new MemberChannel(1, () -> member), time, 2)))
+    assertThat(
+            failureOf(LevelRaise.start(new MemberChannel(1, () -> member, () -> false), time, 2)))
         .isEqualTo(Kind.PERMANENT);
   }
 }

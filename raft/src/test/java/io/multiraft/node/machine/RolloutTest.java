@@ -85,7 +85,7 @@ class RolloutTest {
           assertThat(membersOnOldSince(group, raiseBegan)).isZero();
         }
         raiseBegan = group.time.nanoTime();
-        raise = LevelRaise.start(new MemberChannel(1, () -> member), group.time, 2);
+        raise = LevelRaise.start(new MemberChannel(1, () -> member, () -> false), group.time, 2);
       }
       if (group.chance(0.02)) {
         member.takeSnapshot();
@@ -106,7 +106,7 @@ class RolloutTest {
       member.restart(NEW);
     }
     Member last = group.members.get(1);
-    raise = LevelRaise.start(new MemberChannel(1, () -> last), group.time, 2);
+    raise = LevelRaise.start(new MemberChannel(1, () -> last, () -> false), group.time, 2);
     while (group.time.step()) {}
     assertThat(raise).isCompletedWithValue(null);
     CompletableFuture<Long> removed = client(group, last).write(REMOVE, 1);
@@ -116,7 +116,7 @@ class RolloutTest {
   }
 
   private static RaftGroup client(SimulatedGroup group, Member member) {
-    return new TypedGroup(new MemberChannel(1, () -> member), group.time);
+    return new TypedGroup(new MemberChannel(1, () -> member, () -> false), group.time);
   }
 
   private static long membersOnOldSince(SimulatedGroup group, long beganNanos) {
