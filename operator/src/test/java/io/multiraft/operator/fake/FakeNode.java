@@ -667,7 +667,7 @@ public final class FakeNode {
           .forEach(
               member -> {
                 if (member.path("serverId").equals(request.path("serverId"))) {
-                  alone.add(member);
+                  alone.add(((ObjectNode) member).put("learner", false)); // as a real node does
                 }
               });
       long index = group.path("configurationIndex").asLong() + 1;

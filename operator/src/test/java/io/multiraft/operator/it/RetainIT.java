@@ -111,21 +111,41 @@ class RetainIT {
   void anAdoptedGroupWithoutAMajorityGoesOnWhenSomebodySaysSo() throws Exception {
     try (World world = new World()) {
       adoptAfterLoss(world, 1, 2);
-      soon()
-          .until(
-              () ->
-                  world
-                      .condition("team-a", "Healthy")
-                      .filter(one -> one.reason().equals("QuorumLost"))
-                      .isPresent());
-      List<Integer> lost =
-          world.group("team-a").getStatus().members().stream()
-              .filter(member -> member.state().equals("Lost"))
-              .map(Member::serverId)
-              .toList();
-      world.patchSpec(RaftGroup.class, "team-a", "{\"lostMembers\":" + lost + "}");
-      soon().until(() -> world.isReady("team-a") && "3/3".equals(ready(world)));
+      recoverWithoutLostMembers(world);
     }
+  }
+
+  /** The first member was being replaced when the second disk was lost. */
+  @Test
+  void anAdoptedGroupGoesOnFromTheLearnerOfAnUnfinishedRepair() throws Exception {
+    try (World world = new World()) {
+      String uid = make(world, DeletionPolicy.Retain);
+      int id = keep(world);
+      world.fleet().learnersLag(true);
+      loseDisk(world, 1);
+      soon().until(() -> world.fleet().changes().toString().contains("\"learner\":true"));
+      loseDisk(world, 2);
+      world.adoptGroup("team-a", id, uid);
+      recoverWithoutLostMembers(world);
+    }
+  }
+
+  private static void recoverWithoutLostMembers(World world) throws Exception {
+    soon()
+        .until(
+            () ->
+                world
+                    .condition("team-a", "Healthy")
+                    .filter(one -> one.reason().equals("QuorumLost"))
+                    .isPresent());
+    List<Integer> lost =
+        world.group("team-a").getStatus().members().stream()
+            .filter(member -> member.state().equals("Lost"))
+            .map(Member::serverId)
+            .toList();
+    world.fleet().learnersLag(false);
+    world.patchSpec(RaftGroup.class, "team-a", "{\"lostMembers\":" + lost + "}");
+    soon().until(() -> world.isReady("team-a") && "3/3".equals(ready(world)));
   }
 
   private static String ready(World world) {
@@ -135,14 +155,24 @@ class RetainIT {
   /** Some nodes lose their disks while the group is kept. */
   private static void adoptAfterLoss(World world, int... nodes) throws Exception {
     String uid = make(world, DeletionPolicy.Retain);
+    int id = keep(world);
+    for (int node : nodes) {
+      loseDisk(world, node);
+    }
+    world.adoptGroup("team-a", id, uid);
+  }
+
+  /** Deletes the RaftGroup, and returns the id of its group. */
+  private static int keep(World world) {
     int id = world.group("team-a").getStatus().groupId();
     world.deleteGroup("team-a");
     soon().until(() -> world.group("team-a") == null);
-    for (int node : nodes) {
-      world.fleet().node(node).loseDisk();
-      world.runPod(node);
-    }
-    world.adoptGroup("team-a", id, uid);
+    return id;
+  }
+
+  private static void loseDisk(World world, int node) throws Exception {
+    world.fleet().node(node).loseDisk();
+    world.runPod(node);
   }
 
   @Test
