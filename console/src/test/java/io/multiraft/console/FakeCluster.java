@@ -92,8 +92,12 @@ public final class FakeCluster implements AutoCloseable {
 
   /** Returns the way to them. */
   public LocalNodes source() {
+    return source("demo");
+  }
+
+  LocalNodes source(String name) {
     return new LocalNodes(
-        "demo",
+        name,
         servers.stream().map(server -> "127.0.0.1:" + server.getAddress().getPort()).toList(),
         "token");
   }

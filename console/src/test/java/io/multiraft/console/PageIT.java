@@ -70,9 +70,9 @@ class PageIT {
     show(cluster.source());
   }
 
-  private void show(ClusterSource source) throws IOException {
+  private void show(ClusterSource... sources) throws IOException {
     console =
-        Console.start(List.of(source), new Console.Options(0, Console.newSecret(), "", false));
+        Console.start(List.of(sources), new Console.Options(0, Console.newSecret(), "", false));
     page = browser.open(console.address(), 1360, 800, true);
   }
 
@@ -179,6 +179,21 @@ class PageIT {
     assertThat(cluster.requests()).last().asString().startsWith("PUT /v1/drain");
     page.press("Escape");
     page.await("document.querySelector('#group').hidden");
+  }
+
+  @Test
+  void dropsAQuestionWhenTheBrowserGoesBackToAnotherCluster() throws Exception {
+    cluster = new FakeCluster(3);
+    show(cluster.source("first"), cluster.source("second"));
+    page.await("document.querySelector('#nodes .action')");
+    page.eval("document.querySelector('#cluster').value = 'second'");
+    page.eval("document.querySelector('#cluster').dispatchEvent(new Event('change'))");
+    page.await("document.title.startsWith('second')");
+    page.click("#nodes .action");
+    awaitText("#dialog", "Their leaders move to other nodes");
+    page.eval("history.back()");
+    page.await("document.title.startsWith('first')");
+    assertThat(page.eval("document.querySelector('#dialog').open").asBoolean()).isFalse();
   }
 
   @Test
@@ -299,6 +314,23 @@ class PageIT {
     awaitText(".news", "put routes/");
     cluster.put("routes/1", new byte[0]);
     awaitText(".tree", "2 keys");
+  }
+
+  @Test
+  void followsAllPagesOfAnOpenFolderAndItsCount() throws Exception {
+    open(1, 1);
+    for (int i = 0; i < 300; i++) {
+      cluster.put("orders/%03d".formatted(i), new byte[0]);
+    }
+    page.click(ROW);
+    page.click("[data-tab=keys]");
+    clickKey("orders/");
+    awaitText(".tree", "199");
+    page.eval("document.querySelector('.tree .more').click()");
+    awaitText(".tree", "299");
+    cluster.put("orders/250-new", new byte[0]);
+    awaitText(".tree", "250-new");
+    awaitText(".tree", "301 keys");
   }
 
   @Test

@@ -216,11 +216,15 @@ public final class ClusterModel implements AutoCloseable {
           return;
         }
         Set<Integer> ids = new HashSet<>();
+        int before = connections.size();
         for (KnownNode node : now) {
           ids.add(node.id());
           if (nodes.put(node)) {
             connections.put(node.id(), connect(node));
           }
+        }
+        if (connections.size() > before) { // RaftGroups may have named them already
+          List.copyOf(groups.keySet()).forEach(ClusterModel.this::refresh);
         }
         for (KnownNode node : nodes.all()) {
           if (!ids.contains(node.id())) {

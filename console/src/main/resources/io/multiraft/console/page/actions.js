@@ -83,9 +83,10 @@ export async function restore(store, group, fromFile) {
       `${answer.get("name")} was created from the backup`);
     return;
   }
+  const path = [store.cluster, "groups", group.key]; // the page may show another cluster once the backups are read
   let backups;
   try {
-    backups = await get([store.cluster, "groups", group.key, "backups"]);
+    backups = await get([...path, "backups"]);
   } catch (failure) {
     backups = [];
     effects.splice(0, 2, failure.message);
@@ -101,6 +102,6 @@ export async function restore(store, group, fromFile) {
     fields: [field("Backup", choice), field("Name of the new RaftGroup", name)]});
   if (!answer) return;
   await attempt("Creating the RaftGroup…",
-    () => post([store.cluster, "groups", group.key, "restore"], {backup: backups[answer.get("backup")], name: answer.get("name")}),
+    () => post([...path, "restore"], {backup: backups[answer.get("backup")], name: answer.get("name")}),
     `RaftGroup ${answer.get("name")} was created; it becomes ready once the backup is restored`);
 }

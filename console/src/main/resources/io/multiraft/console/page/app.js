@@ -309,6 +309,7 @@ function begin() {
   setText(byId("name"), about.clusters.length < 2 ? cluster.id : "");
   document.title = `${cluster.id} · Multiraft`;
   if (store.cluster !== cluster.id) {
+    byId("dialog").close(); // its question was about the other cluster
     pane.close();
     store.open(cluster.id);
   }

@@ -57,7 +57,7 @@ export class Keys {
   #begin() {
     this.#listing.abort();
     this.#listing = new AbortController();
-    this.#root = {key: encode(toBytes(this.#prefix.value)), level: 0, host: this.#tree, entries: new Map()};
+    this.#root = {key: encode(toBytes(this.#prefix.value)), level: 0, host: this.#tree, entries: new Map(), pages: 1};
     this.#tree.replaceChildren();
     this.#follow();
   }
@@ -94,16 +94,23 @@ export class Keys {
     }
   }
 
-  // Reads a folder, or the rest of it from where it ended: one part after the other, as an older answer must not come last.
-  #load(folder, from = "") {
-    return folder.reading = Promise.resolve(folder.reading).then(() => this.#read(folder, from));
+  // Reads a folder: one reading after the other, as an older answer must not come last.
+  #load(folder) {
+    return folder.reading = Promise.resolve(folder.reading).then(() => this.#read(folder));
   }
 
-  async #read(folder, from) {
+  // Reads as many pages as the user has asked for.
+  async #read(folder) {
     const isShown = () => folder === this.#root || folder.element?.isConnected;
     try {
-      const listing = isShown() && await get([...this.#path, "keys"], {prefix: folder.key, from}, this.#listing.signal);
-      if (isShown()) this.#merge(folder, listing, from);
+      const entries = [];
+      let from = "";
+      for (let page = 0; isShown() && (page === 0 || from) && page < folder.pages; page++) {
+        const listing = await get([...this.#path, "keys"], {prefix: folder.key, from}, this.#listing.signal);
+        entries.push(...listing.entries);
+        from = listing.next;
+      }
+      if (isShown()) this.#merge(folder, entries, from !== "");
       return true;
     } catch (failure) {
       if (!isShown() || this.#closed) return true;
@@ -116,34 +123,23 @@ export class Keys {
     }
   }
 
-  // Rows that stay keep their focus and open folders, and parts that were read before stay, too.
-  #merge(folder, listing, from) {
-    const [first, end] = [atob(from), atob(listing.next)];
-    const seen = new Map(listing.entries.map(entry => {
+  // Rows that stay keep their focus and open folders.
+  #merge(folder, entries, hasMore) {
+    const seen = new Map(entries.map(entry => {
       const row = folder.entries.get(entry.key) ?? this.#row(folder, entry);
       this.#fill(row, entry);
       return [entry.key, row];
     }));
-    const before = [];
-    const after = [];
     for (const [key, row] of folder.entries) {
-      if (seen.has(key)) continue;
-      if (atob(key) < first) {
-        before.push([key, row]);
-      } else if (end && atob(key) >= end) {
-        after.push([key, row]);
-      } else {
+      if (!seen.has(key)) {
         row.element.remove();
         row.children?.remove();
       }
     }
-    folder.entries = new Map([...before, ...seen, ...after]);
-    if (folder.parent && folder.entries.size === 0) this.#readSoon(REFRESH_MILLIS, folder.parent); // has this folder no more
-    if (after.length === 0) {
-      folder.more?.remove();
-      folder.more = listing.next
-        ? el("button", {type: "button", class: "more", onclick: () => this.#load(folder, listing.next)}, "More") : null;
-    }
+    folder.entries = seen;
+    if (folder.parent && seen.size === 0) this.#readSoon(REFRESH_MILLIS, folder.parent); // has this folder no more
+    folder.more?.remove();
+    folder.more = hasMore ? el("button", {type: "button", class: "more", onclick: () => this.#more(folder)}, "More") : null;
     const elements = [...folder.entries.values()].flatMap(row => row.children ? [row.element, row.children] : [row.element]);
     if (folder.more) elements.push(folder.more);
     if (folder === this.#root && elements.length === 0) {
@@ -153,12 +149,17 @@ export class Keys {
     if (!this.#tree.querySelector("[tabindex='0']")) this.#tree.querySelector(".key")?.setAttribute("tabindex", 0);
   }
 
+  #more(folder) {
+    folder.pages++;
+    this.#load(folder);
+  }
+
   #row(folder, entry) {
     const name = toName(decode(entry.key).subarray(decode(folder.key).length)) || "(the prefix itself)";
     const element = el("div", {class: "key", role: "treeitem", tabindex: -1, "aria-level": folder.level + 1, "data-key": entry.key},
       el("i"), el("span", {}, name), el("small"));
     element.style.paddingInlineStart = `${8 + folder.level * 16}px`;
-    const row = {element, key: entry.key, level: folder.level + 1, isFolder: entry.keys > 0, entries: new Map(), parent: folder};
+    const row = {element, key: entry.key, level: folder.level + 1, isFolder: entry.keys > 0, entries: new Map(), pages: 1, parent: folder};
     element.row = row;
     if (row.isFolder) element.setAttribute("aria-expanded", "false");
     return row;
@@ -235,7 +236,10 @@ export class Keys {
         this.#fill(row, {version, modRevision: revision});
         light(row.element);
       }
-      if (!row || version <= 1) this.#stale.add(this.#folderOf(key));
+      if (!row || version <= 1) {
+        // a folder's number of keys comes with the folder above
+        for (let folder = this.#folderOf(key); folder; folder = folder.parent) this.#stale.add(folder);
+      }
       if (key === this.#open) {
         this.#openChanged = version > 0;
         if (!version && !this.#editing) this.#showNone("The key no longer exists");
