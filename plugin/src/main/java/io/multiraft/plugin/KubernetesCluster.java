@@ -35,6 +35,10 @@ final class KubernetesCluster implements ClusterSource, Restoration.FromStored {
   private final List<ResourceWatch> watches = new ArrayList<>();
   private final Map<Integer, Pod> pods = new TreeMap<>();
   private Cluster cluster;
+  private List<Notice> clusterProblems = List.of();
+
+  /** Why the pods cannot be read; empty while they can. */
+  private List<Notice> podProblems = List.of();
 
   KubernetesCluster(Kubectl kubectl, Cluster cluster) {
     this.kubectl = kubectl;
@@ -84,18 +88,29 @@ final class KubernetesCluster implements ClusterSource, Restoration.FromStored {
         cluster = now;
         listener.nodes(nodes());
       }
-      listener.problems(problems(now.conditions()));
+      show(problems(now.conditions()));
     }
 
     @Override
     public void deleted(String uid) {
-      listener.problems(List.of(new Notice("Deleted", "The RaftCluster no longer exists.")));
+      show(List.of(new Notice("Deleted", "The RaftCluster no longer exists.")));
     }
 
     @Override
     public void failed(String why) {
-      listener.problems(List.of(new Notice("Kubernetes", why)));
+      show(List.of(new Notice("Kubernetes", why)));
     }
+
+    private void show(List<Notice> problems) {
+      synchronized (KubernetesCluster.this) {
+        clusterProblems = problems;
+        listener.problems(allProblems());
+      }
+    }
+  }
+
+  private List<Notice> allProblems() {
+    return Stream.concat(clusterProblems.stream(), podProblems.stream()).distinct().toList();
   }
 
   private static List<Notice> problems(List<Condition> conditions) {
@@ -132,6 +147,7 @@ final class KubernetesCluster implements ClusterSource, Restoration.FromStored {
 
     @Override
     public void changed(JsonNode resource) {
+      show(List.of());
       Pod pod = Resources.pod(resource);
       String ordinal = pod.name().substring(pod.name().lastIndexOf('-') + 1);
       if (ordinal.matches("[0-9]{1,6}")) {
@@ -157,7 +173,16 @@ final class KubernetesCluster implements ClusterSource, Restoration.FromStored {
 
     @Override
     public void failed(String why) {
-      listener.problems(List.of(new Notice("Kubernetes", why)));
+      show(List.of(new Notice("Kubernetes", why)));
+    }
+
+    private void show(List<Notice> problems) {
+      synchronized (KubernetesCluster.this) {
+        if (!podProblems.equals(problems)) {
+          podProblems = problems;
+          listener.problems(allProblems());
+        }
+      }
     }
   }
 

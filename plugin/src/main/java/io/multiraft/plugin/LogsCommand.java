@@ -193,7 +193,7 @@ final class LogsCommand implements Runnable {
     }
   }
 
-  private static void follow(PodLog log, BlockingQueue<Line> arrived) {
+  private void follow(PodLog log, BlockingQueue<Line> arrived) {
     try {
       log.follow(
           line -> {
@@ -202,7 +202,8 @@ final class LogsCommand implements Runnable {
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             }
-          });
+          },
+          spec.commandLine().getErr()::println);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -82,13 +82,22 @@ final class PodLog {
     return lines;
   }
 
-  /** Continues after {@link #read} until the thread is interrupted, also when the pod restarts. */
-  void follow(Consumer<Line> lines) throws InterruptedException {
+  /**
+   * Continues after {@link #read} until the thread is interrupted, also when the pod restarts.
+   *
+   * @param failures hears why the log cannot be read, once while the reason stays the same
+   */
+  void follow(Consumer<Line> lines, Consumer<String> failures) throws InterruptedException {
+    String failure = "";
     while (true) {
       try {
         stream(List.of("--follow", resumeOption()), lines);
+        failure = "";
       } catch (CommandFailure e) {
-        // The pod is being replaced, or its container waits for a restart.
+        if (!failure.equals(e.getMessage())) {
+          failure = e.getMessage();
+          failures.accept(failure);
+        }
       }
       Thread.sleep(RETRY_MILLIS);
     }

@@ -103,12 +103,17 @@ final class ResourceWatch implements AutoCloseable {
       while (closed.getCount() > 0 && events.hasNextValue()) {
         JsonNode event = events.nextValue();
         JsonNode resource = event.path("object");
-        if (event.path("type").asText().equals("DELETED")) {
-          known.remove(uid(resource));
-          handler.deleted(uid(resource));
-        } else if (resource.has("metadata")) {
-          known.add(uid(resource));
-          handler.changed(resource);
+        switch (event.path("type").asText()) {
+          case "ADDED", "MODIFIED" -> {
+            known.add(uid(resource));
+            handler.changed(resource);
+          }
+          case "DELETED" -> {
+            known.remove(uid(resource));
+            handler.deleted(uid(resource));
+          }
+          case "ERROR" -> throw new CommandFailure(resource.path("message").asText());
+          default -> {} // a bookmark
         }
       }
     } finally {

@@ -40,7 +40,7 @@ final class FakeCluster implements AutoCloseable {
       cd "$(dirname "$0")" && echo "$*" >>calls
       case "$*" in
         config*current-context*) exec cat context.txt ;;
-        *--follow*) echo $$ >>followers; cat "$2.new"; exec sleep 60 ;;
+        *--follow*) echo $$ >>followers; cat "$2.new" || exit 1; exec sleep 60 ;;
         logs*--previous*) echo 'previous terminated container "node" not found' >&2; exit 1 ;;
         logs*) exec cat "$2.log" ;;
         patch?raftcluster*)

@@ -137,6 +137,46 @@ class KubernetesClusterTest {
     assertThat(heard.groups).as("of another cluster").isEmpty();
   }
 
+  private static final String ERROR =
+      """
+      {"type": "ERROR", "object": {"kind": "Status", "metadata": {}, "message": "connection lost"}}
+      """;
+
+  @Test
+  void anErrorOfTheWatchIsNotTheCluster() throws Exception {
+    write("raftclusters", ERROR);
+    write("pods", "");
+    write("raftgroups", "");
+    Heard heard = new Heard();
+    cluster.start(heard);
+    assertThat(next(heard.problems)).containsExactly(new Notice("Kubernetes", "connection lost"));
+    assertThat(cluster.id()).isEqualTo("demo.default");
+  }
+
+  @Test
+  void showsAnErrorAboutPodsBesideOtherProblemsWhileItLasts() throws Exception {
+    write(
+        "raftclusters",
+        """
+        {"type": "ADDED", "object": {"metadata": {"uid": "c", "name": "demo", "namespace": "default"},
+         "status": {"conditions": [{"type": "Healthy", "status": "False", "reason": "PodsFailing", "message": "No."}]}}}
+        """);
+    write("pods", ERROR);
+    write("raftgroups", "");
+    Heard heard = new Heard();
+    cluster.start(heard);
+    Notice failing = new Notice("PodsFailing", "No.");
+    next(heard.problems); // of the watch that is faster
+    assertThat(next(heard.problems))
+        .containsExactly(failing, new Notice("Kubernetes", "connection lost"));
+    write(
+        "pods",
+        """
+        {"type": "ADDED", "object": {"metadata": {"uid": "p", "name": "demo-0", "namespace": "default"}}}
+        """);
+    assertThat(next(heard.problems)).containsExactly(failing);
+  }
+
   @Test
   void restoresABackupAsARaftGroup() throws Exception {
     write(

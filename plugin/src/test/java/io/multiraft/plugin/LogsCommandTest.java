@@ -2,6 +2,7 @@ package io.multiraft.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -122,7 +123,6 @@ class LogsCommandTest {
       String seen =
           "2026-12-22T10:00:06Z 2026-12-22T10:00:06.000Z INFO  [a] B - group 7 (default/team-a): seen\n";
       cluster.write("demo-0.new", seen + seen.replace("06", "09").replace("seen", "new"));
-      cluster.write("demo-1.new", "");
       cluster.write("demo-2.new", seen.replace("06", "08").replace("seen", "other"));
       ProcessBuilder builder =
           new ProcessBuilder(
@@ -141,6 +141,9 @@ class LogsCommandTest {
           new BufferedReader(new InputStreamReader(logs.getInputStream(), UTF_8))) {
         assertThat(List.of(lines.readLine(), lines.readLine()))
             .allMatch(line -> line.endsWith(": new") || line.endsWith(": other"));
+        assertThat(logs.errorReader().lines().filter(line -> line.contains("demo-1")).findFirst())
+            .get(STRING)
+            .startsWith("Cannot read the log of demo-1: ");
       } finally {
         logs.destroy();
       }
