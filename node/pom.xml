@@ -264,11 +264,6 @@
             <skipXmlReport>true</skipXmlReport>
             <skipMarkdownReport>true</skipMarkdownReport>
             <skipHtmlReport>true</skipHtmlReport>
-            <excludes>
-              <!-- who is at the other end of a connection; only the node makes these -->
-              <exclude>io.multiraft.node.port.tls.Identity</exclude>
-              <exclude>io.multiraft.node.port.tls.Identity$*</exclude>
-            </excludes>
           </parameter>
         </configuration>
       </plugin>

@@ -12,7 +12,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
-import io.multiraft.node.process.Main;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,8 +31,8 @@ import org.awaitility.core.ConditionTimeoutException;
 final class RealCluster implements AutoCloseable {
   private static final String TOKEN = "test-token";
 
-  /** The command's class in release 0.1.0. */
-  private static final String RELEASED_MAIN = "io.multiraft.node.Main";
+  /** The command's class in every release. */
+  private static final String MAIN = "io.multiraft.node.Main";
 
   private static final int GROUPS_AT_ONCE = 500;
 
@@ -127,7 +126,7 @@ final class RealCluster implements AutoCloseable {
         List.of(
             "-cp",
             classPath,
-            classPath.equals(NodeCommand.CLASS_PATH) ? Main.class.getName() : RELEASED_MAIN,
+            MAIN,
             "--data",
             directory.resolve("data-" + node).toString(),
             "--node-id",

@@ -114,7 +114,8 @@ public sealed interface Identity {
    * @param certified whether its certificate is valid and only lacks a role
    */
   record Stranger(String why, boolean certified) implements Identity {
-    Stranger(String why) {
+    /** One without a valid certificate. */
+    public Stranger(String why) {
       this(why, false);
     }
 
