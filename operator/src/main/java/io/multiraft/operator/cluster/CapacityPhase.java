@@ -30,7 +30,7 @@ final class CapacityPhase {
             context.key,
             context.cluster,
             context.settings,
-            SettingsReader.runningReplicas(context.cluster, context.statefulSet),
+            SettingsReader.runningReplicas(context.cluster, context.statefulSet, context.pods),
             context.pods,
             observer.views(context.key));
     context.settings = context.settings.withReplicas(context.scaleDown.replicas());

@@ -43,9 +43,9 @@ final class SettingsReader {
       RaftCluster cluster, StatefulSet running, List<Pod> pods, String defaultImage) {
     RaftClusterSpec spec = cluster.getSpec();
     if (spec.resources() != null) {
-      return read(cluster, running, defaultImage, spec.resources().toRequirements());
+      return read(cluster, running, pods, defaultImage, spec.resources().toRequirements());
     }
-    ClusterSettings settings = read(cluster, running, defaultImage, DEFAULT_RESOURCES);
+    ClusterSettings settings = read(cluster, running, pods, defaultImage, DEFAULT_RESOURCES);
     // Nodes that run without requests keep running so: another pod template would restart them.
     boolean runWithout =
         running == null
@@ -56,12 +56,15 @@ final class SettingsReader {
                             hasDefaultResources(pod)
                                 || TemplateHash.isMadeWith(pod, settings, spec.podTemplate()))
             : !NodeStatefulSet.hasResources(running);
-    return runWithout ? read(cluster, running, defaultImage, new ResourceRequirements()) : settings;
+    return runWithout
+        ? read(cluster, running, pods, defaultImage, new ResourceRequirements())
+        : settings;
   }
 
   private static ClusterSettings read(
       RaftCluster cluster,
       StatefulSet running,
+      List<Pod> pods,
       String defaultImage,
       ResourceRequirements resources) {
     RaftClusterSpec spec = cluster.getSpec();
@@ -70,7 +73,7 @@ final class SettingsReader {
             cluster.getMetadata().getNamespace(),
             cluster.getMetadata().getName(),
             cluster.getMetadata().getUid()),
-        Math.max(spec.replicas(), runningReplicas(cluster, running)),
+        Math.max(spec.replicas(), runningReplicas(cluster, running, pods)),
         new ClusterSettings.Node(
             image(cluster, running, defaultImage),
             spec.port(),
@@ -109,16 +112,18 @@ final class SettingsReader {
   }
 
   /**
-   * How many nodes there are, whatever the spec says. Nodes that were leaving when somebody deleted
-   * the StatefulSet are among them: they may still have members.
+   * How many nodes there are, whatever the spec says. If somebody has deleted the StatefulSet, its
+   * pods and the nodes that were leaving are among them: they may still have members.
    */
-  static int runningReplicas(RaftCluster cluster, StatefulSet running) {
+  static int runningReplicas(RaftCluster cluster, StatefulSet running, List<Pod> pods) {
     return running == null
-        ? LeavingNodes.named(cluster).stream()
+        ? Stream.concat(
+                LeavingNodes.named(cluster).stream(),
+                pods.stream().map(pod -> pod.getMetadata().getName()))
             .mapToInt(pod -> Names.ordinal(cluster.getMetadata().getName(), pod) + 1)
             .max()
             .orElse(0)
-        : Optional.ofNullable(running.getSpec().getReplicas()).orElse(0);
+        : NodeStatefulSet.nodes(running);
   }
 
   private static Optional<String> runningStorageSize(StatefulSet running) {

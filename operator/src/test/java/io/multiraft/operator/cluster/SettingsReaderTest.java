@@ -82,7 +82,7 @@ class SettingsReaderTest {
       String resources, boolean hasDefaults) {
     Pod pod =
         Serialization.unmarshal(
-            "apiVersion: v1\nkind: Pod\nspec: {containers: [{name: proxy}, {name: %s, resources: %s}]}"
+            "apiVersion: v1\nkind: Pod\nmetadata: {name: demo-0}\nspec: {containers: [{name: proxy}, {name: %s, resources: %s}]}"
                 .formatted(Names.CONTAINER, resources),
             Pod.class);
     ClusterSettings settings =
@@ -105,6 +105,7 @@ class SettingsReaderTest {
             .getSpec()
             .getTemplate()
             .getMetadata());
+    pod.getMetadata().setName("demo-0");
     assertThat(SettingsReader.read(cluster, null, List.of(pod), "image")).isEqualTo(made);
   }
 

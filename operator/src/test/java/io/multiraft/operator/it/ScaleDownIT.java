@@ -3,6 +3,8 @@ package io.multiraft.operator.it;
 import static io.multiraft.operator.it.World.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.multiraft.crds.Condition;
 import io.multiraft.crds.Member;
 import io.multiraft.crds.RaftCluster;
@@ -110,6 +112,31 @@ class ScaleDownIT {
       world.patchSpec(RaftGroup.class, "five", "{\"voters\":3}");
       soon().until(() -> world.playPods() && isSettled(world, 3));
       soon().until(() -> nodes(world, "five").equals(STAY));
+    }
+  }
+
+  /** Else these nodes would go with their members, and with their volumes. */
+  @Test
+  void restoresAStatefulSetThatIsScaledDownOrDeletedByHand() throws Exception {
+    try (World world = new World()) {
+      start(world, 5, 0);
+      world.createGroup("five", 5, false, DeletionPolicy.Delete);
+      soon().until(() -> world.isReady("five"));
+      world.patchSpec(
+          RaftCluster.class,
+          "demo",
+          "{\"replicas\":3,\"storage\":{\"retention\":{\"whenScaled\":\"Delete\"}}}");
+      soon().until(() -> world.playPods() && isBlockedBy(world, "/five."));
+
+      world.patchSpec(StatefulSet.class, "demo", "{\"replicas\":3}");
+      soon().until(() -> world.statefulSet().getSpec().getReplicas() == 5);
+
+      world.client().resource(world.statefulSet()).delete();
+      soon().until(() -> world.statefulSet() != null);
+      StatefulSetSpec again = world.statefulSet().getSpec();
+      assertThat(again.getReplicas()).isEqualTo(5);
+      assertThat(again.getPersistentVolumeClaimRetentionPolicy().getWhenScaled())
+          .isEqualTo("Retain");
     }
   }
 

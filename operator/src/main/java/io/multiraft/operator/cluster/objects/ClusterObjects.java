@@ -152,6 +152,7 @@ public final class ClusterObjects {
   private static StatefulSet statefulSet(
       ClusterSettings settings, RaftClusterSpec spec, boolean volumesLeave) {
     StatefulSet nodes = NodeStatefulSet.build(settings);
+    NodeStatefulSet.noteReplicas(nodes);
     if (volumesLeave) {
       nodes.getSpec().getPersistentVolumeClaimRetentionPolicy().setWhenScaled("Delete");
     }

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Builds the StatefulSet of a cluster's nodes.
@@ -47,6 +48,9 @@ public final class NodeStatefulSet {
 
   /** Recovery of a large log may take long; ten minutes, then the node is started again. */
   private static final int STARTUP_PROBES = 300;
+
+  /** The replicas that the operator has set, which scaling by hand does not change. */
+  private static final String NODES_ANNOTATION = "multiraft.io/nodes";
 
   private NodeStatefulSet() {}
 
@@ -77,6 +81,21 @@ public final class NodeStatefulSet {
         .withVolumeClaimTemplates(claim(settings))
         .endSpec()
         .build();
+  }
+
+  /** Notes its replicas for {@link #nodes}. */
+  static void noteReplicas(StatefulSet set) {
+    set.getMetadata()
+        .getAnnotations()
+        .put(NODES_ANNOTATION, set.getSpec().getReplicas().toString());
+  }
+
+  /** How many nodes it has. Those that somebody has scaled away by hand may still have members. */
+  public static int nodes(StatefulSet set) {
+    String noted = set.getMetadata().getAnnotations().getOrDefault(NODES_ANNOTATION, "");
+    return Math.max(
+        Optional.ofNullable(set.getSpec().getReplicas()).orElse(0),
+        noted.matches("[0-9]{1,4}") ? Integer.parseInt(noted) : 0);
   }
 
   /** What its nodes run. */
