@@ -133,7 +133,7 @@ final class ClientSecretWriter {
     }
     Known last = known.computeIfAbsent(key, first -> Known.NOTHING);
     if (!last.isGood(good)) {
-      if (isNamed && !renewals.tryAcquire(GroupPlan.name(group))) {
+      if (isNamed && !renewals.tryAcquire(GroupPlan.cluster(group), GroupPlan.name(group))) {
         return new Outcome(true, Optional.empty(), WaitQueue.RECHECK_AFTER);
       }
       ObjectMeta metadata = GroupServiceStep.metadata(group, wanted.name());

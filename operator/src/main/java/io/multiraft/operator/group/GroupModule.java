@@ -210,6 +210,7 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
   @Override
   public void clusterGone(ClusterKey cluster) {
     calls.nodes().forget(cluster);
+    calls.restores().forget(cluster);
     ids.forget(cluster);
     events.forget(cluster);
     orphans.forget(cluster);

@@ -257,7 +257,7 @@ final class GroupStatusStep {
     if (differedNanos < patience.toNanos()) {
       return Outcome.later(patience.minusNanos(differedNanos));
     }
-    if (!firstReady && !limiter.tryAcquire(GroupPlan.name(group))) {
+    if (!firstReady && !limiter.tryAcquire(GroupPlan.cluster(group), GroupPlan.name(group))) {
       return Outcome.later(WaitQueue.RECHECK_AFTER);
     }
     stopWaiting(group);

@@ -15,6 +15,7 @@ import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.kubernetes.ObjectDeleter;
 import io.multiraft.operator.kubernetes.SecretStore;
+import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.EventRecorder;
 import io.multiraft.operator.status.Finding;
@@ -219,7 +220,7 @@ class ClientSecretStepTest {
     List<GroupName> woken = new ArrayList<>();
     WriteLimiter limiter = new WriteLimiter(woken::add, () -> 0);
     for (int i = 0; i < WriteLimiter.MAX_PER_SECOND; i++) {
-      limiter.tryAcquire(new GroupName("default", "other"));
+      limiter.tryAcquire(new ClusterKey("default", "demo"), new GroupName("default", "other"));
     }
     try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
       assertThat(step(api, group, InstantSource.system(), limiter).ensure(group, ENDPOINT).again())

@@ -9,6 +9,7 @@ import io.multiraft.operator.group.model.GroupAssessment;
 import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.group.model.WaitQueue;
+import io.multiraft.operator.observe.ClusterKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ class GroupStatusStepTest {
     List<String> woken = new ArrayList<>();
     WriteLimiter limiter = new WriteLimiter(group -> woken.add(group.name()), () -> 0);
     for (int i = 0; i < WriteLimiter.MAX_PER_SECOND; i++) {
-      limiter.tryAcquire(new GroupName("default", "other"));
+      limiter.tryAcquire(new ClusterKey("default", "demo"), new GroupName("default", "other"));
     }
     GroupAssessment assessment =
         GroupAssessment.of(List.of(), List.of(), true, new GroupAssessment.Wanted(3, 0));
@@ -77,5 +78,17 @@ class GroupStatusStepTest {
         """
             .formatted(number),
         RaftGroup.class);
+  }
+
+  @Test
+  void manyWaitingGroupsOfOneClusterDoNotHoldUpAnother() {
+    List<String> woken = new ArrayList<>();
+    WriteLimiter limiter = new WriteLimiter(group -> woken.add(group.name()), () -> 0);
+    for (int i = 0; i < 1_000; i++) {
+      limiter.tryAcquire(new ClusterKey("default", "large"), new GroupName("default", "g" + i));
+    }
+    limiter.tryAcquire(new ClusterKey("default", "small"), new GroupName("default", "single"));
+    limiter.wakeWaiting();
+    assertThat(woken).hasSize(WriteLimiter.MAX_PER_SECOND).startsWith("g50", "single", "g51");
   }
 }

@@ -44,7 +44,8 @@ class MemberPhaseTest {
   private final NodeObserver withoutNodes = Views.observer(null, "token");
   private final NodeCalls calls =
       new NodeCalls(null, (cluster, pod) -> Optional.empty(), group -> {});
-  private final RestoreCalls restores = new RestoreCalls(null, null, null, group -> {});
+  private final RestoreCalls restores =
+      new RestoreCalls(null, null, null, group -> {}, System::nanoTime);
 
   @AfterEach
   void close() {

@@ -27,7 +27,8 @@ public final class GroupCalls implements AutoCloseable {
     this.nodes =
         new NodeCalls(access.api(), (cluster, pod) -> queueAccess(access, cluster, pod), onAnswer);
     this.owners = new OwnerCalls(access.api(), access.token(), onAnswer);
-    this.restores = new RestoreCalls(access.api(), access.token(), backups, onAnswer);
+    this.restores =
+        new RestoreCalls(access.api(), access.token(), backups, onAnswer, System::nanoTime);
     this.membership = new GroupChangeCalls(onAnswer, System::nanoTime);
     this.quotas = new GroupChangeCalls(onAnswer, System::nanoTime);
     this.clients = new GroupChangeCalls(onAnswer, System::nanoTime);

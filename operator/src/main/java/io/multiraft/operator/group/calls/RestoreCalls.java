@@ -15,22 +15,34 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends backups from their storage to the first members of new groups, at most {@value #AT_ONCE} at
- * a time. Success shows in the node's stream. Thread-safe.
+ * a time for each cluster. Success shows in the node's stream. Thread-safe.
  */
 public final class RestoreCalls implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RestoreCalls.class);
   public static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
   private static final int AT_ONCE = 2;
+
+  /**
+   * After a node has failed to take a backup, the pause is so many times as long as the call took.
+   * A backup that is too large fills the node's disk each time, where other groups write, too.
+   */
+  private static final int PAUSE_FACTOR = 10;
+
+  private static final Duration MAX_PAUSE = Duration.ofMinutes(5);
 
   /** The group is there already: an earlier call did it, and its answer was lost. */
   private static final String EXISTS = "group-exists";
@@ -45,9 +57,10 @@ public final class RestoreCalls implements AutoCloseable {
     /**
      * Repeated while the node does not show the group.
      *
+     * @param againNanos when it may be repeated
      * @param failure why the call failed; empty when the node took the backup
      */
-    record Ended(long atNanos, Optional<String> failure) implements State {}
+    record Ended(long againNanos, Optional<String> failure) implements State {}
 
     /**
      * @param boot of the node that refused; another version may take the backup
@@ -60,14 +73,10 @@ public final class RestoreCalls implements AutoCloseable {
   private final BackupSource backups;
   private final Consumer<GroupName> onAnswer;
   private final Map<String, State> byUid = new HashMap<>();
-  private final ExecutorService threads =
-      Executors.newFixedThreadPool(
-          AT_ONCE,
-          task -> {
-            Thread thread = new Thread(task, "restore");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final LongSupplier nanoClock;
+
+  /** A node that hangs holds a thread for up to an hour, so clusters share none. */
+  private final Map<ClusterKey, ExecutorService> threads = new ConcurrentHashMap<>();
 
   /**
    * @param onAnswer called when a call has ended
@@ -76,7 +85,9 @@ public final class RestoreCalls implements AutoCloseable {
       AdminApi api,
       Function<ClusterKey, String> token,
       BackupSource backups,
-      Consumer<GroupName> onAnswer) {
+      Consumer<GroupName> onAnswer,
+      LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
     this.api = api;
     this.token = token;
     this.backups = backups;
@@ -94,18 +105,37 @@ public final class RestoreCalls implements AutoCloseable {
     if (first == null || !begin(uid, first.boot())) {
       return;
     }
-    threads.execute(
-        () -> {
-          NodeView now = node.get();
-          State state =
-              now != null && now.isPresent() && isUnderWay(uid)
-                  ? call(group, plan, now)
-                  : failed(first.podName() + " does not answer");
-          synchronized (this) {
-            byUid.replace(uid, state);
-          }
-          onAnswer.accept(GroupPlan.name(group));
-        });
+    threads
+        .computeIfAbsent(GroupPlan.cluster(group), cluster -> newThreads())
+        .execute(
+            () -> {
+              NodeView now = node.get();
+              State state =
+                  now != null && now.isPresent() && isUnderWay(uid)
+                      ? call(group, plan, now)
+                      : failed(first.podName() + " does not answer");
+              synchronized (this) {
+                byUid.replace(uid, state);
+              }
+              onAnswer.accept(GroupPlan.name(group));
+            });
+  }
+
+  private static ExecutorService newThreads() {
+    ThreadPoolExecutor pool =
+        new ThreadPoolExecutor(
+            AT_ONCE,
+            AT_ONCE,
+            1,
+            TimeUnit.MINUTES,
+            new LinkedBlockingQueue<>(), // at most one call for each group
+            task -> {
+              Thread thread = new Thread(task, "restore");
+              thread.setDaemon(true);
+              return thread;
+            });
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
   }
 
   /** Whether a call runs or waits for its turn; its end is reported. */
@@ -118,7 +148,7 @@ public final class RestoreCalls implements AutoCloseable {
     boolean mayBegin =
         state == null
             || (state instanceof State.Ended ended
-                && System.nanoTime() - ended.atNanos() >= RETRY_INTERVAL.toNanos())
+                && nanoClock.getAsLong() - ended.againNanos() >= 0)
             || (state instanceof State.Refused refused && !refused.boot().equals(boot));
     if (mayBegin) {
       byUid.put(uid, new State.UnderWay(failure(uid)));
@@ -130,6 +160,7 @@ public final class RestoreCalls implements AutoCloseable {
     String name = group.getStatus().restoredFrom();
     String boot = node.boot();
     log.info("{}: restoring on {} from backup {}", GroupPlan.name(group), node.podName(), name);
+    long startNanos = nanoClock.getAsLong();
     try (InputStream backup = backups.open(group, name)) {
       api.restore(
               node.address(),
@@ -137,27 +168,34 @@ public final class RestoreCalls implements AutoCloseable {
               AddGroupRequests.bootstrap(group, plan),
               backup)
           .join();
-      return new State.Ended(System.nanoTime(), Optional.empty());
+      return ended(Optional.empty(), 0);
     } catch (CompletionException e) {
-      return notTaken(group, node, boot, AdminException.causeOf(e));
+      return notTaken(
+          group, node, boot, AdminException.causeOf(e), nanoClock.getAsLong() - startNanos);
     } catch (IOException | RuntimeException e) {
       log.warn("{}: failed to read backup {}: {}", GroupPlan.name(group), name, e.toString());
       return failed("it cannot be read: " + words(e));
     }
   }
 
-  private static State notTaken(RaftGroup group, NodeView node, String boot, Throwable why) {
+  private State notTaken(
+      RaftGroup group, NodeView node, String boot, Throwable why, long tookNanos) {
     log.info("{}: restore failed: {}", GroupPlan.name(group), why.getMessage());
     if (!(why instanceof AdminException.Permanent refusal)) {
-      return failed(node.podName() + ": " + words(why));
+      return ended(Optional.of(node.podName() + ": " + words(why)), PAUSE_FACTOR * tookNanos);
     }
     return refusal.problem().reason().equals(EXISTS)
-        ? new State.Ended(System.nanoTime(), Optional.empty())
+        ? ended(Optional.empty(), 0)
         : new State.Refused(refusal.problem().sentence(), boot);
   }
 
-  private static State failed(String why) {
-    return new State.Ended(System.nanoTime(), Optional.of(why));
+  private State failed(String why) {
+    return ended(Optional.of(why), 0);
+  }
+
+  private State ended(Optional<String> failure, long pauseNanos) {
+    long wait = Math.max(RETRY_INTERVAL.toNanos(), Math.min(pauseNanos, MAX_PAUSE.toNanos()));
+    return new State.Ended(nanoClock.getAsLong() + wait, failure);
   }
 
   private static String words(Throwable failure) {
@@ -184,8 +222,13 @@ public final class RestoreCalls implements AutoCloseable {
     byUid.remove(uid);
   }
 
+  /** Forgets a deleted cluster; its threads end when they are idle. */
+  public void forget(ClusterKey cluster) {
+    threads.remove(cluster);
+  }
+
   @Override
   public void close() {
-    threads.shutdownNow();
+    threads.values().forEach(ExecutorService::shutdownNow);
   }
 }

@@ -87,7 +87,7 @@ public final class GroupIds {
   }
 
   /** Whether this process has given out ids of the cluster. */
-  public synchronized boolean hasBegun(ClusterKey cluster) {
+  public boolean hasBegun(ClusterKey cluster) {
     return blocks.containsKey(cluster);
   }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,9 @@ class RestoreCallsTest {
           throw new AssertionError("it is there");
         }
       };
-  private final RestoreCalls calls = new RestoreCalls(api, cluster -> "", backups, ended::add);
+  private final AtomicLong nanos = new AtomicLong();
+  private final RestoreCalls calls =
+      new RestoreCalls(api, cluster -> "", backups, ended::add, nanos::get);
 
   @AfterEach
   void close() {
@@ -107,13 +110,9 @@ class RestoreCallsTest {
 
   /** The try after the next is made two seconds later. */
   private void restoreAgain(int tries) {
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .until(
-            () -> {
-              restore();
-              return opened.get() == tries;
-            });
+    nanos.addAndGet(RestoreCalls.RETRY_INTERVAL.toNanos());
+    restore();
+    await().atMost(Duration.ofSeconds(30)).until(() -> opened.get() == tries);
   }
 
   /** Only the log of the operator said so, while the group waited for ever. */
@@ -170,5 +169,32 @@ class RestoreCallsTest {
     await().atMost(Duration.ofSeconds(30)).until(() -> ended.size() == 4);
     assertThat(opened).hasValue(2);
     assertThat(calls.failure("on a lost node")).contains("demo-0 does not answer");
+  }
+
+  @Test
+  void pausesLongerAfterALongCallThatTheNodeFailed() {
+    restoreAgain(1);
+    nanos.addAndGet(Duration.ofSeconds(10).toNanos());
+    storage.add(InputStream::nullInputStream);
+    answers.add(
+        CompletableFuture.failedFuture(
+            new AdminException.Passing("the disk is full", null, false)));
+    awaitEnd();
+    nanos.addAndGet(Duration.ofSeconds(99).toNanos());
+    restore();
+    assertThat(calls.isUnderWay("u")).isFalse();
+    restoreAgain(2);
+  }
+
+  @Test
+  void callsThatHangDoNotHoldUpAnotherCluster() {
+    for (String uid : List.of("hangs", "hangs too", "waits")) {
+      RaftGroup group = Serialization.clone(GROUP);
+      group.getMetadata().setUid(uid);
+      group.getMetadata().setNamespace("other");
+      calls.restore(group, GroupPlan.of(group).orElseThrow(), () -> NODE);
+    }
+    await().atMost(Duration.ofSeconds(30)).until(() -> opened.get() == 2);
+    restoreAgain(3);
   }
 }
