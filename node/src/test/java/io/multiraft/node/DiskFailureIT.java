@@ -1,5 +1,6 @@
 package io.multiraft.node;
 
+import java.util.concurrent.Callable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -128,6 +129,22 @@ class DiskFailureIT {
     Awaitility.await("writes are taken again")
         .atMost(60, TimeUnit.SECONDS)
         .until(() -> write(OTHER_GROUP, 1) == null);
+  }
+
+  @Test
+  void tellsTheOperatorThatItsDiskIsNearlyFull() throws Exception {
+    Callable<String> node =
+        () -> http.send(request(1, "/v1/node"), HttpResponse.BodyHandlers.ofString()).body();
+    assertThat(node.call()).contains("\"lowOnSpace\":false");
+    cluster.files(1).nearlyFull(true);
+    Awaitility.await("it is seen")
+        .atMost(60, TimeUnit.SECONDS)
+        .until(node, body -> body.contains("\"lowOnSpace\":true"));
+    try (Stream<String> lines =
+        http.send(request(1, "/v1/groups?watch=true"), HttpResponse.BodyHandlers.ofLines()).body()) {
+      assertThat(lines.filter(line -> line.contains("keepalive")).findFirst().orElseThrow())
+          .contains("\"lowOnSpace\":true");
+    }
   }
 
   @Test

@@ -251,6 +251,7 @@ public final class AdminRoutes {
         groups.countHeld(),
         groups.countLeaders(),
         groups.draining(),
+        groups.isLowOnSpace(),
         Documents.GROUP_FIELDS,
         Documents.RefusedPeer.of(groups.refusedNodes()));
   }

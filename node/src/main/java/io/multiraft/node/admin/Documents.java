@@ -48,6 +48,7 @@ final class Documents {
       int groups,
       long leaders,
       boolean drained,
+      boolean lowOnSpace,
       List<String> groupFields,
       List<RefusedPeer> refusedNodes) {}
 

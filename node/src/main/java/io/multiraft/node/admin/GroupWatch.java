@@ -142,6 +142,7 @@ final class GroupWatch extends ChannelInboundHandlerAdapter {
       lastWritableNanos = System.nanoTime();
       Map<String, Object> line = line("keepalive", cursor);
       line.put("drained", groups.draining());
+      line.put("lowOnSpace", groups.isLowOnSpace());
       line.put("refusedNodes", Documents.RefusedPeer.of(groups.refusedNodes()));
       write(List.of(line));
     } else if (System.nanoTime() - lastWritableNanos > STUCK_NANOS) {

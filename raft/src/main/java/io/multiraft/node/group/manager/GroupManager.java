@@ -357,6 +357,11 @@ public final class GroupManager {
     return context.nodes().watched().refusedNodes();
   }
 
+  /** Whether the node refuses writes because its disk is nearly full. */
+  public boolean isLowOnSpace() {
+    return log.isLowOnSpace();
+  }
+
   /** Whether the node is draining: it accepts no new groups. */
   public boolean draining() {
     synchronized (registry) {
