@@ -23,6 +23,7 @@ public record NodeDocument(
     long highestGroupIdSeen,
     int groups,
     boolean drained,
+    boolean lowOnSpace,
     List<String> groupFields,
     List<RefusedNode> refusedNodes) {
   public NodeDocument {

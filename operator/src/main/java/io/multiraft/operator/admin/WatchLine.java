@@ -44,7 +44,8 @@ public sealed interface WatchLine {
 
   /** The node lives, whether or not anything happened. */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  record KeepAlive(long sequence, boolean drained, List<RefusedNode> refusedNodes)
+  record KeepAlive(
+      long sequence, boolean drained, boolean lowOnSpace, List<RefusedNode> refusedNodes)
       implements WatchLine {
     public KeepAlive {
       refusedNodes = refusedNodes == null ? List.of() : List.copyOf(refusedNodes);

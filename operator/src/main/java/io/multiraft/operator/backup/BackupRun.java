@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -239,9 +240,11 @@ public final class BackupRun {
     Integer id = group.getStatus() == null ? null : group.getStatus().groupId();
     String uid = group.getMetadata().getUid();
     record Seat(NodeView view, GroupDocument document) {}
+    List<NodeView> views = access.observer().views(cluster);
+    Set<String> oldDisks = NodeView.refused(views);
     List<Seat> seats =
-        access.observer().views(cluster).stream()
-            .filter(view -> id != null && view.isPresent())
+        views.stream()
+            .filter(view -> id != null && view.isPresent() && !oldDisks.contains(view.podName()))
             .flatMap(view -> view.group(id).stream().map(found -> new Seat(view, found)))
             .filter(one -> one.document().uid().equals(uid) && one.document().isServing())
             .sorted(Comparator.comparing((Seat one) -> one.document().isLeader()))

@@ -2,10 +2,15 @@ package io.multiraft.operator.group;
 
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.admin.GroupDocument;
+import io.multiraft.operator.group.model.GroupMembers;
 import io.multiraft.operator.group.model.GroupPlan;
+import io.multiraft.operator.group.model.LostMembers;
+import io.multiraft.operator.group.model.ObservedReplica;
+import io.multiraft.operator.kubernetes.Names;
+import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeObserver;
 import io.multiraft.operator.observe.NodeView;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** The node that leads a group, and the group as that node shows it. */
@@ -13,11 +18,18 @@ record LeaderView(NodeView node, GroupDocument group) {
   /** Empty while no node that is known completely leads the group. */
   static Optional<LeaderView> find(NodeObserver observer, RaftGroup group, GroupPlan plan) {
     String uid = group.getMetadata().getUid();
-    return observer.views(GroupPlan.cluster(group)).stream()
-        .filter(NodeView::isSynced)
+    ClusterKey cluster = GroupPlan.cluster(group);
+    List<NodeView> views = observer.views(cluster);
+    return GroupMembers.of(
+            ObservedReplica.of(views, plan.groupId()), uid, LostMembers.of(group).own())
+        .leader()
         .flatMap(
-            node -> node.group(plan.groupId()).map(found -> new LeaderView(node, found)).stream())
-        .filter(found -> found.group().isLeader() && found.group().uid().equals(uid))
-        .max(Comparator.comparingLong(found -> found.group().term()));
+            leader ->
+                views.stream()
+                    .filter(
+                        node ->
+                            node.podName().equals(Names.podName(cluster, leader.leaderNodeId())))
+                    .map(node -> new LeaderView(node, leader))
+                    .findFirst());
   }
 }

@@ -129,7 +129,8 @@ final class PlanStep {
                   identity.address(),
                   replicas.applyAsInt(identity.nodeId()),
                   // a rolling change drains the node for a moment only
-                  view.isDrained() && !LeavingNodes.isDisrupted(cluster, view.podName()),
+                  (view.isDrained() && !LeavingNodes.isDisrupted(cluster, view.podName()))
+                      || view.isLowOnSpace(),
                   keys.locationOf(topology, GroupPlan.cluster(group), view.podName()));
             })
         .toList();
@@ -141,6 +142,12 @@ final class PlanStep {
       List<NodeView> views,
       List<String> silent,
       List<Placement.Member> members) {
+    boolean isMarked =
+        cluster.getStatus() != null && cluster.getStatus().groupIdHighWater() != null;
+    if (!silent.isEmpty() && !isMarked && !ids.hasBegun(key)) {
+      // Thousands of groups may wait like this, so none asks the API server for the mark.
+      return blocked(Reason.WAITING_FOR_NODES, false, String.join(", ", silent));
+    }
     long highestOnNodes = views.stream().mapToLong(NodeView::highestGroupIdSeen).max().orElse(0);
     GroupIds.Answer answer =
         ids.next(

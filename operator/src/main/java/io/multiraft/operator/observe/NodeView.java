@@ -42,6 +42,7 @@ public final class NodeView {
   private volatile Identity identity;
   private volatile long highestGroupIdSeen;
   private volatile boolean drained;
+  private volatile boolean lowOnSpace;
   private volatile List<RefusedNode> refusedNodes = List.of();
   private volatile String lastFailure = "no answer yet";
 
@@ -84,6 +85,11 @@ public final class NodeView {
   /** Whether the node was told to lead nothing, as of its last keep-alive. */
   public boolean isDrained() {
     return drained;
+  }
+
+  /** Whether the node's disk is nearly full, as of its last keep-alive. */
+  public boolean isLowOnSpace() {
+    return lowOnSpace;
   }
 
   /** Whether this node does not talk to the other, whose disk is an old copy. */
@@ -156,6 +162,10 @@ public final class NodeView {
 
   void setDrained(boolean now) {
     drained = now;
+  }
+
+  void setLowOnSpace(boolean now) {
+    lowOnSpace = now;
   }
 
   /** Returns whether that is news. */

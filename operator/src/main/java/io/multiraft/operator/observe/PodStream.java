@@ -128,6 +128,7 @@ final class PodStream {
         new NodeView.Identity(
             node.nodeId(), node.incarnation(), node.bootNumber(), node.address()));
     view.setDrained(node.drained());
+    view.setLowOnSpace(node.lowOnSpace());
     view.setRefusedNodes(node.refusedNodes());
     view.raiseHighestGroupIdSeen(node.highestGroupIdSeen());
     lastLineNanos = System.nanoTime();
@@ -165,6 +166,7 @@ final class PodStream {
       complete(synced.sequence());
     } else if (line instanceof WatchLine.KeepAlive keepAlive) {
       view.setDrained(keepAlive.drained());
+      view.setLowOnSpace(keepAlive.lowOnSpace());
       if (view.setRefusedNodes(keepAlive.refusedNodes())) {
         listener.nodeChanged(cluster);
       }

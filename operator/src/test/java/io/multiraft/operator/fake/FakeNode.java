@@ -39,6 +39,7 @@ public final class FakeNode {
   private long highestSeen;
   private long sequence;
   private boolean draining;
+  private volatile boolean lowOnSpace;
   private volatile boolean refusesBackups;
   private volatile boolean refusesQuotas;
   private final List<ObjectNode> refusedNodes = new ArrayList<>();
@@ -220,6 +221,11 @@ public final class FakeNode {
     }
   }
 
+  /** From now on it reports a disk that is nearly full. */
+  public void fillDisk() {
+    lowOnSpace = true;
+  }
+
   boolean isDraining() {
     return draining;
   }
@@ -254,7 +260,9 @@ public final class FakeNode {
 
   boolean hasMember(int groupId, int serverId) {
     ObjectNode group = groups.get(groupId);
-    return group != null && group.path("serverId").asInt() == serverId;
+    return group != null
+        && group.path("serverId").asInt() == serverId
+        && !group.path("state").asText().equals("FAILED");
   }
 
   boolean holds(int groupId, String uid, int serverId) {
@@ -432,7 +440,7 @@ public final class FakeNode {
       body.put("nodeId", nodeId()).put("name", name).put("incarnation", incarnation);
       body.put("bootNumber", bootNumber).put("version", "test").put("address", address());
       body.put("highestGroupIdSeen", highestSeen).put("groups", groups.size());
-      body.put("leaders", 0).put("drained", draining);
+      body.put("leaders", 0).put("drained", draining).put("lowOnSpace", lowOnSpace);
       body.putArray("refusedNodes").addAll(refusedNodes);
       return new Answer(200, "application/json", body.toString());
     }
@@ -485,8 +493,8 @@ public final class FakeNode {
       if (line == null) {
         synchronized (fleet) {
           line =
-              "{\"type\":\"keepalive\",\"sequence\":%d,\"drained\":%b,\"refusedNodes\":%s}"
-                  .formatted(sequence, draining, refusedNodes);
+              "{\"type\":\"keepalive\",\"sequence\":%d,\"drained\":%b,\"lowOnSpace\":%b,\"refusedNodes\":%s}"
+                  .formatted(sequence, draining, lowOnSpace, refusedNodes);
         }
       }
       body.write((line + "\n").getBytes(StandardCharsets.UTF_8));
@@ -682,6 +690,9 @@ public final class FakeNode {
       ObjectNode group = groups.get(id);
       if (group == null) {
         return problem(404, "unknown-group", "group " + id + " is not here");
+      }
+      if (group.path("state").asText().equals("FAILED")) {
+        return problem(409, "failed-group", "the member has failed and can only be removed");
       }
       String owner = group.path("uid").asText();
       if (!owner.equals(request.path("uid").asText())

@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.multiraft.crds.BackupRef;
 import io.multiraft.crds.ClusterRef;
 import io.multiraft.crds.GroupRef;
 import io.multiraft.crds.RaftBackup;
 import io.multiraft.crds.RaftBackupSpec;
+import io.multiraft.crds.RaftBackupStatus;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.crds.RaftGroupSpec;
 import io.multiraft.crds.RestoreSource;
@@ -140,6 +142,41 @@ class BackupIT {
         backUp(world, "from-" + able, "team-a", null);
         assertThat(awaitLast(world, "from-" + able).revision()).isEqualTo(4);
       }
+    }
+  }
+
+  @Test
+  void takesNoBackupFromAnOldDisk() throws Exception {
+    try (World world = new World().backupVolume(volume)) {
+      world.startOperator();
+      world.startCluster(2);
+      world.createGroup("team-a", 1, false, RaftGroupSpec.DeletionPolicy.Delete);
+      soon().until(() -> world.isReady("team-a"));
+      int voter = Integer.parseInt(world.group("team-a").getStatus().leader().substring(5));
+      world.fleet().node(1 - voter).refuse(world.fleet().node(voter));
+      soon()
+          .until(
+              () -> world.condition("team-a", "Healthy").orElseThrow().reason().equals("OldDisk"));
+
+      backUp(world, "once", "team-a", null);
+
+      Resource<RaftBackup> backup =
+          world
+              .client()
+              .resources(RaftBackup.class)
+              .inNamespace(world.namespace())
+              .withName("once");
+      RaftBackupStatus status =
+          soon()
+              .until(
+                  () -> backup.get().getStatus(),
+                  now ->
+                      now != null
+                          && (now.last() != null
+                              || now.conditions()
+                                  .toString()
+                                  .contains("no member of the group is serving")));
+      assertThat(status.last()).isNull();
     }
   }
 

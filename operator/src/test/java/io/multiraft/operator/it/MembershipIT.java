@@ -265,6 +265,28 @@ class MembershipIT {
     }
   }
 
+  @Test
+  void newMembersAvoidNodesWhoseDiskIsNearlyFull() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(5);
+      world.stopOperator();
+      world.fleet().node(0).fillDisk();
+      world.createGroup("team-a");
+      world.startOperator();
+      soon().until(() -> world.isReady("team-a"));
+      assertThat(nodes(world)).doesNotContain("demo-0");
+
+      int id = world.group("team-a").getStatus().groupId();
+      String leader = world.group("team-a").getStatus().leader();
+      String follower =
+          nodes(world).stream().filter(pod -> !pod.equals(leader)).findFirst().orElseThrow();
+      world.fleet().node(Integer.parseInt(follower.substring(5))).fail(id);
+      soon().until(() -> isSettled(world, group -> serverIds(group).contains(4)));
+      assertThat(nodes(world)).doesNotContain("demo-0");
+    }
+  }
+
   /** As where a node was to leave, which was taken back. */
   @Test
   void aNodeOnWhichAMemberWasBegunAndGivenUpGetsAnother() throws Exception {

@@ -214,6 +214,77 @@ class RetainIT {
   }
 
   @Test
+  void replacesAMemberThatFailedBeforeTheGroupWasRetained() throws Exception {
+    try (World world = new World()) {
+      String uid = make(world, DeletionPolicy.Retain);
+      int id = world.group("team-a").getStatus().groupId();
+      world.stopOperator();
+      world.fleet().node(2).fail(id);
+      world.deleteGroup("team-a");
+      world.startOperator();
+      soon()
+          .until(
+              () -> {
+                world.nudgeCluster();
+                return owners(world, id).equals(Set.of("retained:" + uid));
+              });
+    }
+  }
+
+  @Test
+  void replacesAMemberThatFailedBeforeTheGroupWasAdopted() throws Exception {
+    try (World world = new World()) {
+      String uid = make(world, DeletionPolicy.Retain);
+      int id = keep(world);
+      world.stopOperator();
+      world.fleet().node(2).fail(id);
+      world.adoptGroup("team-a", id, uid);
+      world.startOperator();
+      soon().until(() -> world.isReady("team-a") && "3/3".equals(ready(world)));
+      assertThat(owners(world, id)).containsExactly(world.group("team-a").getMetadata().getUid());
+      soon().until(() -> kept(world).isEmpty());
+    }
+  }
+
+  @Test
+  void replacesAMemberOnAnOldDisk() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(4);
+      world.createGroup("team-a", 3, false, DeletionPolicy.Retain);
+      soon().until(() -> world.isReady("team-a"));
+      int leader = Integer.parseInt(world.group("team-a").getStatus().leader().substring(5));
+      int id = keep(world);
+      int old = holders(world, id).stream().filter(one -> one != leader).findFirst().orElseThrow();
+      world.fleet().node(leader).refuse(world.fleet().node(old));
+      soon()
+          .until(
+              () -> {
+                world.passTime(Duration.ofMinutes(10));
+                world.nudgeCluster();
+                return !holders(world, id).contains(old);
+              });
+      assertThat(holders(world, id)).hasSize(3);
+    }
+  }
+
+  @Test
+  void discardsAGroupThatHasLostItsName() throws Exception {
+    try (World world = new World()) {
+      make(world, DeletionPolicy.Retain);
+      int id = keep(world);
+      world.stopOperator();
+      IntStream.range(0, 3).forEach(node -> world.fleet().node(node).damageCreation(id));
+      world.patchSpec(
+          RaftCluster.class,
+          "demo",
+          "{\"discardedGroups\":[{\"groupId\":%d,\"uid\":\"unknown\"}]}".formatted(id));
+      world.startOperator();
+      soon().until(() -> holders(world, id).isEmpty());
+    }
+  }
+
+  @Test
   void replacesMemberOnNodeThatDiedBeforeTheGroupWasRetained() throws Exception {
     try (World world = new World().removalTimeout(Duration.ofSeconds(1))) {
       world.startOperator();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.multiraft.operator.admin.AdminApi;
 import io.multiraft.operator.admin.GroupDocument;
 import io.multiraft.operator.admin.NodeAddress;
+import io.multiraft.operator.admin.RefusedNode;
 import java.util.List;
 
 /** Makes what is known about nodes, for tests of who decides on it. */
@@ -51,5 +52,17 @@ public final class Views {
     NodeView view = synced(nodeId, groups);
     view.setContact(NodeView.Contact.LOST);
     return view;
+  }
+
+  /** The node's disk is nearly full. */
+  public static void fillDisk(NodeView view) {
+    view.setLowOnSpace(true);
+  }
+
+  /** The first node does not talk to the second, whose disk is an old copy. */
+  public static void refuse(NodeView view, NodeView old) {
+    NodeView.Identity identity = old.identity().orElseThrow();
+    view.setRefusedNodes(
+        List.of(new RefusedNode(identity.nodeId(), identity.incarnation(), "old")));
   }
 }

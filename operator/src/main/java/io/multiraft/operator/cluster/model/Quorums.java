@@ -68,6 +68,12 @@ public final class Quorums {
     return shown(group -> group.members().stream().anyMatch(one -> one.nodeId() == nodeId));
   }
 
+  /** The same without the nodes of these pods. */
+  public Quorums without(Set<String> pods) {
+    return new Quorums(
+        byPod.values().stream().filter(node -> !pods.contains(node.podName())).toList());
+  }
+
   /** Groups that are led, and of which a majority serves without this node, with their ids. */
   public Set<String> servedWithout(int nodeId) {
     return shown(

@@ -141,7 +141,7 @@ public final class LostVolumeStep {
     List<Outcome> outcomes = new ArrayList<>();
     boolean isOneReplaced = false;
     for (Stuck stuck : found) {
-      Optional<Outcome> obstacle = obstacle(key, cluster, stuck, quorums);
+      Optional<Outcome> obstacle = obstacle(key, cluster, stuck, quorums, refused);
       if (obstacle.isEmpty() && !isOneReplaced) {
         replace(key, cluster, stuck);
         isOneReplaced = true;
@@ -154,7 +154,7 @@ public final class LostVolumeStep {
 
   /** What keeps the node from beginning again with an empty volume now. */
   private Optional<Outcome> obstacle(
-      ClusterKey key, RaftCluster cluster, Stuck stuck, Quorums quorums) {
+      ClusterKey key, RaftCluster cluster, Stuck stuck, Quorums quorums, Set<String> refused) {
     if (!cluster.getSpec().storage().replacesLostVolumes() || cluster.getSpec().paused()) {
       return Optional.of(
           Outcome.of(
@@ -166,7 +166,7 @@ public final class LostVolumeStep {
                   + "; if it is permanently lost, set spec.storage.lostVolumePolicy to Replace to"
                   + " restart the node with an empty volume"));
     }
-    Set<String> onlyThere = onlyThere(key, cluster, stuck.name(), quorums);
+    Set<String> onlyThere = onlyThere(key, cluster, stuck.name(), quorums, refused);
     if (!onlyThere.isEmpty()) {
       return Optional.of(
           Outcome.of(
@@ -217,12 +217,13 @@ public final class LostVolumeStep {
   }
 
   /** Groups that may have something on this node that no majority has elsewhere. */
-  private Set<String> onlyThere(ClusterKey key, RaftCluster cluster, String pod, Quorums quorums) {
+  private Set<String> onlyThere(
+      ClusterKey key, RaftCluster cluster, String pod, Quorums quorums, Set<String> refused) {
     int nodeId = Names.ordinal(key.name(), pod) + 1;
     Set<String> groups = new TreeSet<>(tenants.withMemberOn(key, nodeId));
     groups.addAll(quorums.namingMemberOn(nodeId));
     groups.addAll(RetainedGroups.names(cluster));
-    groups.removeAll(quorums.servedWithout(nodeId));
+    groups.removeAll(quorums.without(refused).servedWithout(nodeId)); // these have old data
     return groups;
   }
 

@@ -140,8 +140,10 @@ public final class LeaderBalanceStep implements LeaderBalance {
       return true;
     }
     Set<Integer> nodes = new TreeSet<>();
+    Set<String> refused = NodeView.refused(views);
     views.stream()
         .filter(view -> !view.isDrained()) // by a person
+        .filter(view -> !refused.contains(view.podName()) && !view.isLowOnSpace())
         .filter(view -> LeavingNodes.mayTake(cluster, view.podName()))
         .forEach(view -> nodes.add(view.identity().orElseThrow().nodeId()));
     Map<String, Found> found = find(key, nodes, views, now);

@@ -17,7 +17,7 @@ public final class BootstrapCompletion {
    * Of a group that the operator makes.
    *
    * @param isAvailable without a majority nobody could take others in
-   * @param givenUp pods whose nodes have been out of reach for too long
+   * @param givenUp pods whose nodes have been out of reach, or refused by others, for too long
    */
   public static boolean mayComplete(
       List<GroupAssessment.Member> members, boolean isAvailable, Set<String> givenUp) {
@@ -28,8 +28,7 @@ public final class BootstrapCompletion {
                 one.state() instanceof MemberState.Lost
                     || one.state() instanceof MemberState.Refused
                     || isFailed(one)
-                    || (one.state() instanceof MemberState.Unreachable
-                        && givenUp.contains(one.node())));
+                    || givenUp.contains(one.node()));
   }
 
   /** Of a group that was there before its RaftGroup: nothing is made, so nothing is waited for. */

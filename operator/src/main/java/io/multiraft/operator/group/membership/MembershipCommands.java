@@ -9,6 +9,7 @@ import io.multiraft.operator.admin.MemberDocument;
 import io.multiraft.operator.group.calls.GroupChangeCalls;
 import io.multiraft.operator.group.membership.MembershipPlanner.Step;
 import io.multiraft.operator.group.model.GroupName;
+import io.multiraft.operator.group.model.GroupOwnership;
 import io.multiraft.operator.kubernetes.Names;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeView;
@@ -80,7 +81,13 @@ public final class MembershipCommands {
           new Order(
               clean.nodeId(),
               "deletes the remains of member " + clean.serverId(),
-              to -> api.deleteReplica(to.address(), key, id, uid, clean.serverId())));
+              to ->
+                  api.deleteReplica(
+                      to.address(),
+                      key,
+                      id,
+                      GroupOwnership.uidOnNode(to.group(id), leader),
+                      clean.serverId())));
     } else if (step instanceof Step.Add add) {
       return view(cluster, add.nodeId(), views)
           .map(joiner -> MemberChange.add(uid, configuration, member(joiner, add.serverId())))

@@ -159,6 +159,9 @@ public final class MembershipStep {
                         ? 0 // chosen already, for all groups that move at the same time
                         : 1 + counts.replicas(key, nodeId)));
     Step step = MembershipPlanner.plan(now);
+    if (step instanceof Step.Clean && hasOldDisk(key, leader, views)) {
+      step = new Step.Wait(); // what that leader does not know may have the newest data
+    }
     GroupName name = new GroupName(leader.namespace(), leader.name());
     if (cluster.getSpec().paused() && isChange(step)) {
       moves.cancel(key, name);
@@ -189,8 +192,11 @@ public final class MembershipStep {
   /** A single voter elects itself even if the learners' nodes refuse its disk as an old copy. */
   private static boolean isGivenUp(
       GroupDocument leader, DesiredMembership who, List<NodeView> views) {
-    return who.lost().own().contains(leader.serverId())
-        && NodeView.refused(views).contains(Names.podName(who.cluster(), leader.leaderNodeId()));
+    return who.lost().own().contains(leader.serverId()) && hasOldDisk(who.cluster(), leader, views);
+  }
+
+  private static boolean hasOldDisk(ClusterKey key, GroupDocument leader, List<NodeView> views) {
+    return NodeView.refused(views).contains(Names.podName(key, leader.leaderNodeId()));
   }
 
   /** Nobody leaves a node for an even load while the one that it is to go to cannot take it. */
@@ -289,6 +295,9 @@ public final class MembershipStep {
   /** For how long each of these members' nodes has been out of reach, or refused by others. */
   private Map<String, Duration> away(
       ClusterKey key, List<Placement.Member> members, List<NodeView> views) {
+    if (!observer.follows(key)) {
+      return Map.of(); // else the times would outlive a deleted cluster, and count for the next
+    }
     long nowNanos = nanoClock.getAsLong();
     Set<String> refused = NodeView.refused(views);
     Map<String, Duration> away = new HashMap<>();

@@ -8,6 +8,7 @@ import io.multiraft.operator.group.membership.MembershipPlanner.Replica;
 import io.multiraft.operator.group.membership.MembershipPlanner.Seat;
 import io.multiraft.operator.group.membership.MembershipPlanner.Spare;
 import io.multiraft.operator.group.model.GroupMembers;
+import io.multiraft.operator.group.model.GroupOwnership;
 import io.multiraft.operator.group.model.MemberState;
 import io.multiraft.operator.group.model.ObservedReplica;
 import io.multiraft.operator.group.placement.Location;
@@ -81,8 +82,8 @@ record MembershipView(
     String pod = Names.podName(cluster, member.nodeId());
     Optional<ObservedReplica> seen =
         observedReplicas.stream().filter(one -> one.podName().equals(pod)).findFirst();
-    MemberState state =
-        MemberState.of(seen, GroupMembers.seat(member), leader.uid(), Optional.empty());
+    String uid = GroupOwnership.uidOnNode(seen.flatMap(ObservedReplica::group), leader);
+    MemberState state = MemberState.of(seen, GroupMembers.seat(member), uid, Optional.empty());
     if (state instanceof MemberState.Unreachable || refused.test(pod)) {
       return away.apply(pod).compareTo(replaceAfter) >= 0 ? Health.GONE : Health.AWAY;
     }
@@ -102,7 +103,7 @@ record MembershipView(
         .flatMap(
             seen ->
                 seen
-                    .group(leader.uid())
+                    .group(GroupOwnership.uidOnNode(seen.group(), leader))
                     .filter(group -> !isMember(group.serverId(), seen.identity().orElseThrow()))
                     .map(
                         group ->
@@ -130,8 +131,9 @@ record MembershipView(
   }
 
   /**
-   * Nodes without anything under the group's id. One that is drained refuses new members, so it is
-   * among them only while there is no other, nor a failed member whose node can take the new one.
+   * Nodes without anything under the group's id. One that is drained refuses new members, and on a
+   * full disk they do not catch up, so these are among them only while there is no other, nor a
+   * failed member whose node can take the new one.
    *
    * @param mayTake by the name of the pod
    * @param replicas how many members a node has of all groups
@@ -143,10 +145,10 @@ record MembershipView(
             .filter(seen -> mayTake.test(seen.podName()))
             .toList();
     boolean lastResort =
-        free.stream().allMatch(ObservedReplica::drained)
+        free.stream().allMatch(ObservedReplica::avoided)
             && leader.members().stream().noneMatch(member -> health(member) == Health.FAILED);
     return free.stream()
-        .filter(seen -> lastResort || !seen.drained())
+        .filter(seen -> lastResort || !seen.avoided())
         .map(
             seen ->
                 new Spare(

@@ -279,8 +279,13 @@ public record GroupAssessment(
     }
     for (Member member : members) {
       if (member.state() instanceof MemberState.Present present && present.document().isFailed()) {
-        return List.of(
-            Finding.no(HEALTHY, Reason.MEMBER_FAILED, member.node(), present.document().failure()));
+        Finding failed =
+            Finding.no(HEALTHY, Reason.MEMBER_FAILED, member.node(), present.document().failure());
+        return bootstrapped
+                || leader.isPresent()
+                || members.stream().anyMatch(GroupAssessment::mayHaveData)
+            ? List.of(failed)
+            : List.of(failed, new Finding(STALLED, true, failed.reason(), failed.message()));
       }
     }
     Predicate<Member> unreachable = one -> one.state() instanceof MemberState.Unreachable;
@@ -293,6 +298,12 @@ public record GroupAssessment(
             .filter(percent -> percent >= LOW_SPACE_PERCENT)
             .map(percent -> Finding.yes(HEALTHY, Reason.SPACE_LOW, percent))
             .orElseGet(() -> Finding.yes(HEALTHY, Reason.NO_PROBLEMS)));
+  }
+
+  /** A member that joins a restored group is empty, and knows no members, until it has a leader. */
+  private static boolean mayHaveData(Member member) {
+    return !(member.state() instanceof MemberState.Present present)
+        || (!present.document().isFailed() && !present.document().members().isEmpty());
   }
 
   private static Finding refusedOrGone(Member member, boolean bootstrapped) {

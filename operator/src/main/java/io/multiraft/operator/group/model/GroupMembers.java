@@ -48,8 +48,39 @@ public record GroupMembers(Optional<GroupDocument> leader, Optional<GroupDocumen
             .filter(ObservedReplica::isSynced)
             .flatMap(seen -> seen.group(uid).stream())
             .filter(group -> group.isLeader() && isMember(group))
+            .filter(group -> !wasRemoved(group, observedReplicas, lost))
             .max(Comparator.comparingLong(GroupDocument::term));
     return new GroupMembers(leader, leader.or(() -> newest(shown(observedReplicas, uid))));
+  }
+
+  /**
+   * Whether the group has gone on without this member. On an old copy of its disk, a former only
+   * voter elects itself, in any term. What an unsafe recovery has left behind may have a later
+   * configuration too, but it cannot commit, or names members that were declared lost.
+   */
+  private static boolean wasRemoved(
+      GroupDocument member, List<ObservedReplica> observedReplicas, Set<Integer> lost) {
+    return observedReplicas.stream()
+        .flatMap(
+            seen ->
+                seen
+                    .group(member.uid())
+                    .filter(other -> other.configurationIndex() > member.configurationIndex())
+                    .filter(other -> (seen.isSynced() && other.isLeader()) || isOnlyVoter(other))
+                    .stream())
+        .anyMatch(
+            other ->
+                other.members().stream()
+                    .map(MemberDocument::serverId)
+                    .noneMatch(id -> id == member.serverId() || lost.contains(id)));
+  }
+
+  private static boolean isOnlyVoter(GroupDocument group) {
+    return group.members().stream()
+        .filter(one -> !Boolean.TRUE.equals(one.learner()))
+        .map(MemberDocument::serverId)
+        .toList()
+        .equals(List.of(group.serverId()));
   }
 
   private static List<GroupDocument> shown(List<ObservedReplica> observedReplicas, String uid) {

@@ -3,6 +3,7 @@ package io.multiraft.operator.group.model;
 import io.multiraft.crds.Adoption;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.admin.GroupDocument;
+import java.util.Optional;
 
 /** Which groups on nodes belong to a RaftGroup. Pure. */
 public final class GroupOwnership {
@@ -22,5 +23,20 @@ public final class GroupOwnership {
     return adopts(group, found)
         || (found.resourceUid().equals(group.getMetadata().getUid())
             && GroupPlan.of(group).filter(plan -> plan.groupId() != found.groupId()).isEmpty());
+  }
+
+  /**
+   * The uid that a node knows the leader's group by. A failed member cannot change its owner, so it
+   * keeps its uid when the group is retained or adopted.
+   *
+   * @param found what the node has under the group's id
+   */
+  public static String uidOnNode(Optional<GroupDocument> found, GroupDocument leader) {
+    return found
+        .filter(GroupDocument::isFailed)
+        .filter(one -> one.name().equals(leader.name()))
+        .filter(one -> one.namespace().equals(leader.namespace()))
+        .orElse(leader)
+        .uid();
   }
 }

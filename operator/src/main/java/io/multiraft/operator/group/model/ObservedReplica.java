@@ -9,14 +9,14 @@ import java.util.Optional;
  * What one node shows of one group id, and how far that can be trusted.
  *
  * @param identity empty while the node has never answered
- * @param drained whether the node was told to take nothing new
+ * @param avoided whether the node is drained, or its disk is nearly full
  * @param group whatever is there under the id, whosever it is
  */
 public record ObservedReplica(
     String podName,
     NodeView.Contact contact,
     Optional<NodeView.Identity> identity,
-    boolean drained,
+    boolean avoided,
     Optional<GroupDocument> group) {
 
   /** Of every node that is followed. */
@@ -28,7 +28,7 @@ public record ObservedReplica(
                     view.podName(),
                     view.contact(),
                     view.identity(),
-                    view.isDrained(),
+                    view.isDrained() || view.isLowOnSpace(),
                     view.group(groupId)))
         .toList();
   }

@@ -12,14 +12,20 @@ import java.util.TreeSet;
  * back has to name it in {@code spec.adopt}, and its RaftGroup is gone.
  */
 final class OrphanReport {
+  static final String UNKNOWN_UID = "unknown";
   private static final int MAX_NAMED = 5;
 
   private final TreeMap<String, Set<String>> podsByGroup = new TreeMap<>();
 
+  /** What names the group in {@code spec.discardedGroups}. */
+  static String uid(GroupDocument group) {
+    return group.uid().isEmpty() ? UNKNOWN_UID : group.resourceUid();
+  }
+
   void add(GroupDocument group, String podName) {
     String words =
         group.isNameless()
-            ? "a damaged group that is kept (id %d, name unknown".formatted(group.groupId())
+            ? "a damaged group that is kept (id %d, uid %s".formatted(group.groupId(), uid(group))
             : "%s/%s (id %d, uid %s"
                 .formatted(group.namespace(), group.name(), group.groupId(), group.resourceUid());
     podsByGroup.computeIfAbsent(words, first -> new TreeSet<>()).add(podName);

@@ -57,7 +57,7 @@ public final class OrphanedGroups implements OrphanSweep {
   private final Map<Key, Long> firstSeenNanos = new ConcurrentHashMap<>();
 
   /** Namespaces whose RaftGroups may not be read, and when that was said. */
-  private final Map<String, Long> forbiddenNanos = new HashMap<>();
+  private final Map<String, Long> forbiddenNanos = new ConcurrentHashMap<>();
 
   public OrphanedGroups(
       NodeObserver observer,
@@ -110,9 +110,9 @@ public final class OrphanedGroups implements OrphanSweep {
             group,
             (one, other) -> one.groupId() > other.groupId() ? one : other);
       }
-      // Nobody can tell whether what has lost its name was to be kept.
-      boolean mayBeChanged = mayChange && !group.isNameless();
-      if (mayBeChanged && isDiscarded(cluster, group) && hasNoResource(group)) {
+      if (mayChange
+          && isDiscarded(cluster, group)
+          && (group.isNameless() || hasNoResource(group))) {
         remove(view, group);
       } else if (group.isOrphaned()) {
         report.add(group, view.podName());
@@ -121,7 +121,8 @@ public final class OrphanedGroups implements OrphanSweep {
         if (age.compareTo(shorter(grace, REPORT_AFTER)) >= 0) {
           report.add(group, view.podName());
         }
-        if (mayBeChanged) {
+        // Nobody can tell whether what has lost its name was to be kept.
+        if (mayChange && !group.isNameless()) {
           settle(view, group, age);
         }
       }
@@ -194,7 +195,7 @@ public final class OrphanedGroups implements OrphanSweep {
           view.podName(),
           group.groupId(),
           new GroupName(group.namespace(), group.name()),
-          group.uid());
+          group.uid().isEmpty() ? OrphanReport.UNKNOWN_UID : group.uid());
     }
   }
 
@@ -203,7 +204,7 @@ public final class OrphanedGroups implements OrphanSweep {
   }
 
   @Override
-  public synchronized List<String> sweep(ClusterKey cluster, boolean mayChange) {
+  public List<String> sweep(ClusterKey cluster, boolean mayChange) {
     Sweep sweep = new Sweep(cluster, mayChange);
     forbiddenNanos.values().removeIf(since -> sweep.now - since > FORBIDDEN_FOR.toNanos());
     observer.views(cluster).stream()
@@ -231,7 +232,8 @@ public final class OrphanedGroups implements OrphanSweep {
   private boolean isDiscarded(ClusterKey cluster, GroupDocument group) {
     return index
         .cluster(cluster)
-        .filter(found -> RetainedGroups.isDiscarded(found, group.groupId(), group.resourceUid()))
+        .filter(
+            found -> RetainedGroups.isDiscarded(found, group.groupId(), OrphanReport.uid(group)))
         .isPresent();
   }
 
@@ -243,7 +245,7 @@ public final class OrphanedGroups implements OrphanSweep {
         .allMatch(view -> view != null && view.isSynced());
   }
 
-  /** Forgets a deleted cluster, without waiting for the sweep of another. */
+  /** Forgets a deleted cluster. */
   public void forget(ClusterKey cluster) {
     firstSeenNanos.keySet().removeIf(key -> key.cluster().equals(cluster));
   }

@@ -46,9 +46,10 @@ public final class RetainedMembers {
           .forEach(group -> kept.add(group.groupId()));
     }
     kept.removeAll(beingRemoved);
+    Set<String> refused = NodeView.refused(views);
     for (int groupId : kept) {
       List<ObservedReplica> observedReplicas = ObservedReplica.of(views, groupId);
-      if (isAtRest(cluster, observedReplicas)) {
+      if (isAtRest(cluster, observedReplicas, refused)) {
         observedReplicas.stream()
             .flatMap(seen -> seen.group().stream())
             .filter(GroupDocument::isLeader)
@@ -59,7 +60,7 @@ public final class RetainedMembers {
           observedReplicas.stream()
               .filter(ObservedReplica::isPresent) // a lost node may not have been told
               .flatMap(seen -> seen.group().stream())
-              .filter(group -> !group.isNameless())
+              .filter(group -> !group.isFailed()) // cannot change its owner
               .map(GroupDocument::uid)
               .distinct()
               .toList();
@@ -68,7 +69,8 @@ public final class RetainedMembers {
         continue;
       }
       GroupMembers members = GroupMembers.of(observedReplicas, owners.get(0));
-      if (members.leader().isPresent()) {
+      // A group that was adopted is left to its RaftGroup.
+      if (members.leader().filter(GroupDocument::isRetained).isPresent()) {
         membershipStep.advance(
             DesiredMembership.kept(key, members.leader().get()), cluster, members);
       }
@@ -78,8 +80,11 @@ public final class RetainedMembers {
   /**
    * Whether each member is where the leader says and may stay there: of thousands of groups that
    * are kept, nearly all.
+   *
+   * @param refused pods whose nodes others do not talk to
    */
-  static boolean isAtRest(RaftCluster cluster, List<ObservedReplica> observedReplicas) {
+  static boolean isAtRest(
+      RaftCluster cluster, List<ObservedReplica> observedReplicas, Set<String> refused) {
     List<ObservedReplica> holders =
         observedReplicas.stream().filter(seen -> seen.group().isPresent()).toList();
     return holders.stream()
@@ -87,6 +92,7 @@ public final class RetainedMembers {
                 seen ->
                     seen.isSynced()
                         && !seen.group().get().isFailed()
+                        && !refused.contains(seen.podName())
                         && !LeavingNodes.mustBeLeft(cluster, seen.podName()))
         && holders.stream()
             .flatMap(seen -> seen.group().stream())

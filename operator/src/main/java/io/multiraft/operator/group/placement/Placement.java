@@ -12,15 +12,15 @@ public final class Placement {
    * A node that could take a member.
    *
    * @param replicas how many members of other groups are planned on it already
-   * @param drained it refuses new groups for now, so it is taken only where there are too few
-   *     others
+   * @param avoided it is drained or its disk is nearly full, so it is taken only where there are
+   *     too few others
    */
   public record Candidate(
       int nodeId,
       String incarnation,
       String address,
       int replicas,
-      boolean drained,
+      boolean avoided,
       Location location) {}
 
   /** A member of the plan; server ids count from 1 in the order of the list. */
@@ -65,7 +65,7 @@ public final class Placement {
       Candidate chosen =
           Collections.min(
               order,
-              Comparator.comparing(Candidate::drained)
+              Comparator.comparing(Candidate::avoided)
                   .thenComparing(one -> counts.around(one.location()), Arrays::compare));
       order.remove(chosen);
       counts.add(chosen.location());

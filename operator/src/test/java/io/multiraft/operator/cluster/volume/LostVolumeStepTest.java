@@ -17,6 +17,7 @@ import io.multiraft.operator.observe.NodeView.Contact;
 import io.multiraft.operator.observe.Views;
 import io.multiraft.operator.status.EventRecorder;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,6 +44,8 @@ class LostVolumeStepTest {
           - {metadata: {namespace: default, name: data-demo-1, uid: c1}, spec: {volumeName: pv-1}}
           """,
           PersistentVolumeClaimList.class);
+
+  private final Set<String> refused = new HashSet<>();
 
   /** The group {@code ns/g1} has its only member on node 1. */
   private static final class OneAlone extends NoRaftGroups {
@@ -115,6 +118,18 @@ class LostVolumeStepTest {
         .doesNotContain("id 7");
   }
 
+  /** The only voter elects itself on an old copy of its disk, too. */
+  @Test
+  void keepsTheVolumeOfALearnerWhoseVoterHasAnOldDisk() throws Exception {
+    refused.add("demo-0");
+    assertThat(
+            whyDemo1IsKept(
+                CLUSTER,
+                leader(
+                    8, "u8", "{serverId: 1, nodeId: 1}, {serverId: 2, nodeId: 2, learner: true}")))
+        .contains("ns/twice with id 8");
+  }
+
   private static GroupDocument leader(int groupId, String uid, String members) {
     return Serialization.unmarshal(
         """
@@ -127,8 +142,7 @@ class LostVolumeStepTest {
   }
 
   /** Asserts that nothing is deleted although demo-1 is lost, and returns the message. */
-  private static String whyDemo1IsKept(RaftCluster cluster, GroupDocument... onDemo0)
-      throws Exception {
+  private String whyDemo1IsKept(RaftCluster cluster, GroupDocument... onDemo0) throws Exception {
     Quorums quorums =
         new Quorums(
             List.of(Views.synced(1, List.of(onDemo0)).snapshot(), Views.lost(2).snapshot()));
@@ -141,7 +155,7 @@ class LostVolumeStepTest {
   }
 
   /** Returns the outcome of the second look, an hour after the first. */
-  private static LostVolumeStep.Outcome lookTwice(
+  private LostVolumeStep.Outcome lookTwice(
       FakeApiServer api,
       RaftCluster cluster,
       List<String> expected,
@@ -150,8 +164,8 @@ class LostVolumeStepTest {
     AtomicLong now = new AtomicLong();
     LostVolumeStep step =
         new LostVolumeStep(api.client(), new OneAlone(), new EventRecorder(api.client()), now::get);
-    step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, Set.of());
+    step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, refused);
     now.addAndGet(Duration.ofHours(1).toNanos());
-    return step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, Set.of());
+    return step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, refused);
   }
 }

@@ -191,4 +191,20 @@ class LeaderBalanceStepTest {
     }
     assertThat(transfers).hasSize(12);
   }
+
+  @Test
+  void movesNothingToANodeWithAnOldDisk() {
+    addGroups(30);
+    Views.refuse(views.get(0), views.get(2));
+    rounds(40);
+    assertThat(transfers).isEmpty();
+  }
+
+  @Test
+  void movesNothingToANodeWhoseDiskIsNearlyFull() {
+    addGroups(30);
+    Views.fillDisk(views.get(2));
+    rounds(40);
+    assertThat(transfers).isEmpty();
+  }
 }

@@ -8,7 +8,10 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The letters are those of {@link GroupAssessmentTest}; who is unreachable is so for long in ~. */
+/**
+ * The letters are those of {@link GroupAssessmentTest}; ~ is unreachable for long, and ! refused by
+ * others for long.
+ */
 class BootstrapCompletionTest {
   @ParameterizedTest
   @CsvSource({
@@ -18,6 +21,7 @@ class BootstrapCompletionTest {
     "LFr, true, true",
     "LFx, true, true",
     "LF~, true, true",
+    "LF!, true, false",
     "LF-, false, true",
     "LF., false, true",
     "LFu, false, false",
@@ -28,12 +32,12 @@ class BootstrapCompletionTest {
     "lll, false, false",
   })
   void waitsForMembersThatMayStillBeMade(String letters, boolean newGoesOn, boolean adoptedGoesOn) {
-    var members = GroupAssessmentTest.members(letters.replace('~', '-'));
+    var members = GroupAssessmentTest.members(letters.replace('~', '-').replace('!', 'c'));
     boolean isAvailable =
         GroupAssessment.of(
                 members, java.util.List.of(), false, new GroupAssessment.Wanted(members.size(), 0))
             .isAvailable();
-    Set<String> givenUp = Set.of("demo-" + letters.indexOf('~'));
+    Set<String> givenUp = Set.of("demo-" + letters.replace('!', '~').indexOf('~'));
     assertThat(BootstrapCompletion.mayComplete(members, isAvailable, givenUp)).isEqualTo(newGoesOn);
     assertThat(BootstrapCompletion.mayCompleteAdopted(members)).isEqualTo(adoptedGoesOn);
   }

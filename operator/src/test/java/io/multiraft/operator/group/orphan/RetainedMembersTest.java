@@ -1,6 +1,7 @@
 package io.multiraft.operator.group.orphan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,6 +27,7 @@ import io.multiraft.operator.observe.Views;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -68,7 +70,8 @@ class RetainedMembersTest {
             .mapToObj(nodeId -> Views.synced(nodeId, List.of(replica(nodeId))))
             .toList();
     assertThat(
-            RetainedMembers.isAtRest(cluster("{replicas: 3}", "{}"), ObservedReplica.of(views, 7)))
+            RetainedMembers.isAtRest(
+                cluster("{replicas: 3}", "{}"), ObservedReplica.of(views, 7), Set.of()))
         .isTrue();
   }
 
@@ -111,5 +114,36 @@ class RetainedMembersTest {
     return GroupMembers.of(ObservedReplica.of(observer.views(DEMO), 7), "retained:u")
         .leader()
         .isPresent();
+  }
+
+  /** The failed member still has the uid of a group that is kept. */
+  @Test
+  void anAdoptedGroupIsLeftToItsRaftGroup() throws Exception {
+    GroupIndex index = new GroupIndex();
+    index.open(new CachedGroups(List.of()), id -> Optional.of(cluster("{replicas: 2}", "{}")));
+    ExecutorService executor = Executors.newCachedThreadPool();
+    try (FakeFleet fleet = new FakeFleet("demo", "secret");
+        NodeObserver observer =
+            Views.observer(new AdminClient(executor, new ObjectMapper(), () -> true), "secret")) {
+      fleet.start(0).plant(7, "adopted", "default", "team-a", "Retain");
+      fleet.start(1).plant(7, "retained:u", "default", "team-a", "Retain");
+      fleet.node(1).fail(7);
+      observer.track(
+          DEMO,
+          IntStream.range(0, 2)
+              .mapToObj(
+                  at ->
+                      new PodTarget(
+                          "demo-" + at,
+                          new NodeAddress(fleet.node(at).host(), fleet.node(at).port())))
+              .toList());
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> observer.views(DEMO).stream().allMatch(NodeView::isSynced));
+      RetainedMembers withoutStep = new RetainedMembers(observer, index, null);
+      assertThatCode(() -> withoutStep.moveMembers(DEMO, Set.of())).doesNotThrowAnyException();
+    } finally {
+      executor.shutdownNow();
+    }
   }
 }
