@@ -18,7 +18,7 @@ class ResourceWatchTest {
       """
       #!/bin/sh
       case "$*" in
-        *--watch*) echo '{"object": {"metadata": {}}}'; exec sleep 600 ;;
+        *--watch*) echo '{"type": "ADDED", "object": {"metadata": {}}}'; exec sleep 600 ;;
         *) echo '{}' ;;
       esac
       """;
