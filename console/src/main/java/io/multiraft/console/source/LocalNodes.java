@@ -93,6 +93,11 @@ public final class LocalNodes implements ClusterSource, Restoration.FromFile {
     List<KnownNode> nodes = nodes();
     for (KnownNode node : nodes) {
       JsonNode about = JsonCalls.call(admin(node, "/v1/node"), "GET", null, JsonNode.class);
+      if (about.path("drained").asBoolean()) { // it would refuse to join, after the upload
+        throw new CallException(
+            HttpURLConnection.HTTP_CONFLICT,
+            node.name() + " is drained and takes no new groups; end the drain first");
+      }
       requireFreeName(node, name);
       groupId = Math.max(groupId, about.path("highestGroupIdSeen").asInt() + 1);
       members

@@ -92,6 +92,23 @@ class ConsoleIT {
         });
   }
 
+  /** A drained node would not join, and the group would be left without a quorum. */
+  @Test
+  @Tag("long")
+  void restoresNothingWhileANodeIsDrained() throws Exception {
+    visit(
+        3,
+        (address, nodes, page) -> {
+          awaitHealthy(page, 1);
+          byte[] backup = backup(address);
+          assertThat(drain(address, true)).isEqualTo(200);
+          assertThat(restore(address, "restored", backup)).isEqualTo(409);
+          assertThat(drain(address, false)).isEqualTo(200);
+          assertThat(restore(address, "restored", backup)).as("the name is free").isEqualTo(200);
+          awaitHealthy(page, 2);
+        });
+  }
+
   private Process start() throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -186,24 +203,35 @@ class ConsoleIT {
   }
 
   private static int restore(URI address, String name, byte[] backup) throws IOException {
-    HttpURLConnection upload =
-        (HttpURLConnection)
-            address.resolve("api/dev/restore?name=" + name).toURL().openConnection();
+    return post(
+        address.resolve("api/dev/restore?name=" + name), "application/octet-stream", backup);
+  }
+
+  private static int drain(URI address, boolean on) throws IOException {
+    byte[] body = "{\"drain\": %b}".formatted(on).getBytes(StandardCharsets.UTF_8);
+    return post(address.resolve("api/dev/nodes/2"), "application/json", body);
+  }
+
+  private static int post(URI target, String type, byte[] body) throws IOException {
+    HttpURLConnection upload = (HttpURLConnection) target.toURL().openConnection();
     upload.setRequestMethod("POST");
-    upload.setRequestProperty("Content-Type", "application/octet-stream");
+    upload.setRequestProperty("Content-Type", type);
     upload.setDoOutput(true);
-    upload.setFixedLengthStreamingMode(backup.length);
+    upload.setFixedLengthStreamingMode(body.length);
     try (OutputStream out = upload.getOutputStream()) {
-      out.write(backup);
+      out.write(body);
     }
     return upload.getResponseCode();
   }
 
-  private void restoresABackup(URI address, BrowserPage page) throws IOException {
-    byte[] backup;
+  private static byte[] backup(URI address) throws IOException {
     try (InputStream in = address.resolve("api/dev/groups/1/backup").toURL().openStream()) {
-      backup = in.readAllBytes();
+      return in.readAllBytes();
     }
+  }
+
+  private void restoresABackup(URI address, BrowserPage page) throws IOException {
+    byte[] backup = backup(address);
     assertThat(restore(address, "default", backup)).isEqualTo(409);
     assertThat(restore(address, "restored", backup)).isEqualTo(200);
     awaitHealthy(page, 2);
