@@ -18,6 +18,10 @@ final class ClusterChoice {
       description = "Show the clusters of all namespaces.")
   private boolean allNamespaces;
 
+  boolean isNamed() {
+    return name != null;
+  }
+
   boolean isAllNamespaces() {
     return allNamespaces;
   }

@@ -248,11 +248,22 @@ record Resources(List<Cluster> clusters, List<Group> groups, List<Pod> pods) {
     return clusters.stream()
         .filter(group::isOn)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    "%s needs the RaftCluster %s in the namespace %s, which does not exist"
-                        .formatted(group.name(), group.cluster(), group.clusterNamespace())));
+        .orElseThrow(() -> new CommandFailure(missingCluster(group)));
+  }
+
+  /**
+   * A message for each group without a cluster; right only after {@link #withClustersElsewhere}.
+   */
+  List<String> missingClusters() {
+    return groups.stream()
+        .filter(group -> clusters.stream().noneMatch(group::isOn))
+        .map(Resources::missingCluster)
+        .toList();
+  }
+
+  private static String missingCluster(Group group) {
+    return "%s needs the RaftCluster %s in the namespace %s, which does not exist"
+        .formatted(group.name(), group.cluster(), group.clusterNamespace());
   }
 
   private static Stream<JsonNode> items(JsonNode list) {

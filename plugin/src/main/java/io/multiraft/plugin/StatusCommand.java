@@ -35,10 +35,12 @@ final class StatusCommand implements Runnable {
     Kubectl kubectl = raft.kubectl();
     Resources here = Resources.read(kubectl, choice.scope(raft));
     Resources resources = here.withClustersElsewhere(kubectl);
+    List<String> errors =
+        new ArrayList<>(choice.isNamed() ? List.of() : resources.missingClusters());
+    errors.forEach(spec.commandLine().getErr()::println);
     List<Cluster> clusters =
         document.isPresent() ? choice.find(resources) : choice.require(resources);
     List<ClusterStatus> found = new ArrayList<>();
-    List<String> errors = new ArrayList<>();
     PrintWriter out = spec.commandLine().getOut();
     for (Cluster cluster : clusters) {
       NodeReports nodes =
