@@ -50,7 +50,13 @@ final class GroupHealth {
   private Optional<String> leader() {
     return leaderReplica
         .flatMap(leader -> nodes.podOf(leader.leaderNodeId()))
-        .or(() -> Optional.of(group.leader()).filter(name -> !name.isEmpty()));
+        .or(() -> Optional.of(group.leader()).filter(pod -> !pod.isEmpty() && !deniesLeading(pod)));
+  }
+
+  /** Whether the node answered and does not lead, whatever the operator saw last. */
+  private boolean deniesLeading(String pod) {
+    return nodes.byPod().containsKey(pod)
+        && nodes.replica(group, pod).filter(Replica::isLeader).isEmpty();
   }
 
   /** Whether there is a leader and every member is available and up to date. */
@@ -105,7 +111,10 @@ final class GroupHealth {
   private MemberStatus fromOperator(Resources.Member member) {
     boolean isSilent = !nodes.byPod().isEmpty() && !nodes.byPod().containsKey(member.node());
     String state = isSilent ? "does not answer" : member.state();
-    return new MemberStatus(
-        member.node(), member.role().toLowerCase(Locale.ROOT), state.equals("Ready"), state);
+    String role = member.role().toLowerCase(Locale.ROOT);
+    if (role.equals("leader") && deniesLeading(member.node())) {
+      role = "follower";
+    }
+    return new MemberStatus(member.node(), role, state.equals("Ready"), state);
   }
 }

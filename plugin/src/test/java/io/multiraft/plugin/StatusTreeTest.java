@@ -209,6 +209,38 @@ class StatusTreeTest {
     assertThat(status.groups().get(0).healthy()).isFalse();
   }
 
+  @Test
+  void dropsTheOperatorsLeaderIfThatNodeSaysItDoesNotLead() {
+    Resources.Member former = new Resources.Member("demo-1", 2, "Leader", "Ready");
+    Group group =
+        new Group(
+            "default",
+            "team-a",
+            "team-a",
+            "default",
+            "demo",
+            7,
+            "demo-1",
+            "1/1",
+            4,
+            "",
+            "",
+            true,
+            "",
+            List.of(former),
+            List.of(HEALTHY));
+    NodeReports follower =
+        new NodeReports(
+            Map.of(
+                "demo-1",
+                new NodeReports.Report(node(2, false), List.of(replica("team-a", 2, 60, null)))),
+            List.of());
+    ClusterStatus status = ClusterHealth.of(cluster(), List.of(), List.of(group), follower);
+    assertThat(new StatusTree(status, false).draw().lines())
+        .endsWith("└─ team-a  1/1  no leader, term 4, id 7", "   └─ demo-1  follower  Ready");
+    assertThat(status.groups().get(0).healthy()).isFalse();
+  }
+
   /** As a tenant sees the cluster of the platform team. */
   @Test
   void derivesAClusterWithoutReadPermissionFromItsGroups() {
