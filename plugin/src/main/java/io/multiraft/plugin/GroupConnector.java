@@ -25,6 +25,9 @@ final class GroupConnector implements LocalPort.Upstream, AutoCloseable {
   private Tunnel tunnel;
   private Pod pod;
 
+  /** Each failure moves on to the next node, since a frozen one counts as ready for a while. */
+  private int failedTunnels;
+
   /**
    * Reads the group's client certificate, if it has one.
    *
@@ -65,15 +68,16 @@ final class GroupConnector implements LocalPort.Upstream, AutoCloseable {
       Resources now = Resources.read(kubectl, List.of("--namespace=" + group.namespace()));
       Group found = Selection.group(now, group.name());
       List<String> members = found.members().stream().map(Member::node).toList();
-      pod =
+      List<Pod> ready =
           now.withClusterOf(found, kubectl).pods().stream()
               .filter(one -> one.ready() && members.contains(one.name()))
-              .findFirst()
-              .orElseThrow(
-                  () ->
-                      new CommandFailure(
-                          "No node with a member of %s is ready; members are on %s"
-                              .formatted(group.name(), String.join(", ", members))));
+              .toList();
+      if (ready.isEmpty()) {
+        throw new CommandFailure(
+            "No node with a member of %s is ready; members are on %s"
+                .formatted(group.name(), String.join(", ", members)));
+      }
+      pod = ready.get(Math.floorMod(failedTunnels, ready.size()));
       tunnel = Tunnel.open(kubectl, pod);
     }
     return pod;
@@ -82,17 +86,20 @@ final class GroupConnector implements LocalPort.Upstream, AutoCloseable {
   @Override
   public Socket connect(Socket client) throws IOException {
     Pod node;
-    InetSocketAddress address;
+    Tunnel used;
     synchronized (this) {
       node = open();
-      address = tunnel.address();
+      used = tunnel;
     }
     Socket upstream = new Socket();
     try {
       upstream.setTcpNoDelay(true);
-      upstream.connect(address, CONNECT_TIMEOUT_MILLIS);
+      upstream.connect(used.address(), CONNECT_TIMEOUT_MILLIS);
       if (tls.isPresent()) {
-        return tls.get().wrap(upstream, node.host(), "h2");
+        upstream.setSoTimeout(CONNECT_TIMEOUT_MILLIS);
+        Socket secured = tls.get().wrap(upstream, node.host(), "h2");
+        secured.setSoTimeout(0); // a watch may be silent for long
+        return secured;
       }
       upstream
           .getOutputStream()
@@ -103,8 +110,17 @@ final class GroupConnector implements LocalPort.Upstream, AutoCloseable {
                   (InetSocketAddress) client.getLocalSocketAddress()));
       return upstream;
     } catch (IOException e) {
+      forget(used);
       upstream.close();
       throw e;
+    }
+  }
+
+  private synchronized void forget(Tunnel failed) {
+    if (failed.equals(tunnel)) { // else another connection has noticed it first
+      close();
+      tunnel = null;
+      failedTunnels++;
     }
   }
 

@@ -86,7 +86,7 @@ class NodeApiTest {
   }
 
   /** A Secret with a self-signed certificate. */
-  private static JsonNode secret(Path directory) throws Exception {
+  static JsonNode secret(Path directory) throws Exception {
     Path file = directory.resolve("own.p12");
     Process keytool =
         new ProcessBuilder(
