@@ -1,5 +1,9 @@
 package io.multiraft.local.process;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
@@ -7,8 +11,17 @@ import java.util.concurrent.TimeUnit;
  * A process that {@link Children} started.
  *
  * @param logFile receives its output and errors
+ * @param logStartBytes how much earlier processes had written to that file
  */
-public record Child(String name, Process process, Path logFile) {
+public record Child(String name, Process process, Path logFile, long logStartBytes) {
+  /** What this process has written to its log so far. */
+  public String output() throws IOException {
+    try (InputStream in = Files.newInputStream(logFile)) {
+      in.skipNBytes(logStartBytes);
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
   /** The process id. */
   public long pid() {
     return process.pid();

@@ -97,8 +97,9 @@ public final class Children implements AutoCloseable {
             .redirectOutput(ProcessBuilder.Redirect.appendTo(logFile.toFile()));
     builder.environment().clear();
     builder.environment().putAll(environment);
+    long logStartBytes = logFile.toFile().length();
     Process process = builder.start();
-    Child child = new Child(name, process, logFile);
+    Child child = new Child(name, process, logFile, logStartBytes);
     pidFile.add(process, name);
     notifyWatchdog("add", process.pid());
     alive.put(process.pid(), child);
@@ -154,6 +155,6 @@ public final class Children implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    new Child(WATCHDOG, watchdog, watchdogLog).stop(0);
+    new Child(WATCHDOG, watchdog, watchdogLog, 0).stop(0);
   }
 }

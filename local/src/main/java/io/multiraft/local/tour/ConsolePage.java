@@ -3,7 +3,6 @@ package io.multiraft.local.tour;
 import io.multiraft.local.process.Child;
 import io.multiraft.local.process.Children;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,8 +20,8 @@ final class ConsolePage {
   private ConsolePage() {}
 
   /** Finds the address in a program's output; empty while there is none. */
-  static Optional<String> printedIn(Path log) throws IOException {
-    Matcher printed = ADDRESS.matcher(Files.readString(log));
+  static Optional<String> printedBy(Child program) throws IOException {
+    Matcher printed = ADDRESS.matcher(program.output());
     return printed.find() ? Optional.of(printed.group()) : Optional.empty();
   }
 
@@ -47,7 +46,8 @@ final class ConsolePage {
     Waiting waiting =
         new Waiting(() -> Optional.of("it exited").filter(exited -> !console.isAlive()));
     try {
-      return Optional.of(waiting.until("no address was printed", TIMEOUT, () -> printedIn(log)));
+      return Optional.of(
+          waiting.until("no address was printed", TIMEOUT, () -> printedBy(console)));
     } catch (StepFailed e) {
       return Optional.empty();
     }

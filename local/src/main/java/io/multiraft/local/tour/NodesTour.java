@@ -87,7 +87,7 @@ final class NodesTour {
         waiting.until(
             "the nodes printed no address of their console",
             TIMEOUT,
-            () -> ConsolePage.printedIn(cluster.logFile()));
+            () -> ConsolePage.printedBy(cluster));
     console.detail("nodes, groups and keys in your browser: " + page);
   }
 
