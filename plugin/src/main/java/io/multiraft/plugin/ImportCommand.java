@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -58,10 +59,12 @@ final class ImportCommand implements Runnable {
   public void run() {
     long bytes = size(file);
     Kubectl kubectl = raft.kubectl();
-    Resources here = Resources.read(kubectl, raft.scope());
-    Group group = Selection.group(here, name);
+    Group unplanned = Selection.group(Resources.read(kubectl, raft.scope()), name);
     UploadTarget target =
-        await(kubectl, group, PLANNING, "No nodes were chosen for it", UploadTarget::of);
+        await(kubectl, unplanned, PLANNING, "No nodes were chosen for it", UploadTarget::of);
+    // The pods and the group's id may have appeared during the wait.
+    Resources here = Resources.read(kubectl, List.of("--namespace=" + unplanned.namespace()));
+    Group group = Selection.group(here, name);
     Resources resources = here.withClusterOf(group, kubectl);
     Cluster cluster = resources.clusterOf(group);
     Pod pod = Selection.node(resources, target.node());
@@ -87,10 +90,8 @@ final class ImportCommand implements Runnable {
     String endpoint =
         await(kubectl, group, REPLICATION, "It is not ready yet", ImportCommand::readyEndpoint);
     if (document.isPresent()) {
-      // a group that was new when this began had no id yet
-      Group ready = Selection.group(Resources.read(kubectl, raft.scope()), name);
       document.print(
-          new OutputDocuments.ImportedGroup(OutputDocuments.GroupRef.of(ready), bytes, endpoint),
+          new OutputDocuments.ImportedGroup(OutputDocuments.GroupRef.of(group), bytes, endpoint),
           spec.commandLine().getOut());
     } else {
       out.printf("%s is ready at %s%n", group.name(), endpoint);
@@ -128,7 +129,7 @@ final class ImportCommand implements Runnable {
   }
 
   /** Reads the RaftGroup until it has what is asked for; else reports what its status says. */
-  private static <T> T await(
+  private <T> T await(
       Kubectl kubectl,
       Group group,
       Duration timeout,
@@ -136,7 +137,7 @@ final class ImportCommand implements Runnable {
       Function<JsonNode, Optional<T>> find) {
     long end = System.nanoTime() + timeout.toNanos();
     while (true) {
-      JsonNode now = kubectl.get("raftgroup", group.name(), "--namespace=" + group.namespace());
+      JsonNode now = read(kubectl, group, end);
       Optional<T> found = find.apply(now);
       if (found.isPresent()) {
         return found.get();
@@ -150,12 +151,35 @@ final class ImportCommand implements Runnable {
                 .orElse("Is the operator running?");
         throw new CommandFailure("%s after %d s: %s".formatted(failure, timeout.toSeconds(), why));
       }
+      pause();
+    }
+  }
+
+  /** Tries until the end of the wait, since the import goes on while the API server is away. */
+  private JsonNode read(Kubectl kubectl, Group group, long endNanos) {
+    for (boolean isFirst = true; ; isFirst = false) {
       try {
-        Thread.sleep(POLL_INTERVAL_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new CommandFailure("Interrupted", e);
+        return kubectl.get("raftgroup", group.name(), "--namespace=" + group.namespace());
+      } catch (CommandFailure e) {
+        if (e.getMessage().endsWith("not found") || System.nanoTime() - endNanos > 0) {
+          throw e;
+        }
+        if (isFirst) {
+          spec.commandLine()
+              .getErr()
+              .printf("Cannot read %s, trying again: %s%n", group.name(), e.getMessage());
+        }
       }
+      pause();
+    }
+  }
+
+  private static void pause() {
+    try {
+      Thread.sleep(POLL_INTERVAL_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandFailure("Interrupted", e);
     }
   }
 }

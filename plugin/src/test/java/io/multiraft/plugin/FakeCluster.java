@@ -32,7 +32,8 @@ final class FakeCluster implements AutoCloseable {
   /**
    * Prints the file for the called command; {@code logs POD} prints POD.log. Just before a patch of
    * the RaftCluster, cluster.next replaces cluster.json. A patch for another resourceVersion than
-   * that in version.txt conflicts; the others are added to the file "patches".
+   * that in version.txt conflicts; the others are added to the file "patches". group.sh runs before
+   * each read of one RaftGroup.
    */
   private static final String KUBECTL =
       """
@@ -52,7 +53,7 @@ final class FakeCluster implements AutoCloseable {
           echo "$7" >>patches ;;
         *json?raftcluster\\ *) exec cat cluster.json ;;
         *json*raftclusters*) exec cat resources.json ;;
-        *json?raftgroup\\ *) exec cat group.json ;;
+        *json?raftgroup\\ *) [ -f group.sh ] && . ./group.sh; exec cat group.json ;;
         *json*pods*) exec cat pods.json ;;
         *json*secret*) exec cat secret.json ;;
         get*raftclusters*) exec cat clusters.txt ;;

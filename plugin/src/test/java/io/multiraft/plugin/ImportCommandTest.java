@@ -37,4 +37,57 @@ class ImportCommandTest {
           .startsWith("Warning: team-a keeps the data of an earlier import.");
     }
   }
+
+  private FakeCluster waitingCluster() throws IOException {
+    FakeCluster cluster = new FakeCluster(directory, List.of("team-a"));
+    cluster.write("group.json", GROUP);
+    cluster.write("etcd.db", "data");
+    cluster.serve(0, "/v1/groups/7/backup", count -> Map.of());
+    return cluster;
+  }
+
+  private FakeCluster.Result importInto(FakeCluster cluster) {
+    return cluster.run("import", "team-a", directory.resolve("etcd.db").toString(), "-o", "json");
+  }
+
+  @Test
+  void findsPodsAndTheIdThatAppearWhileItWaits() throws IOException {
+    try (FakeCluster cluster = waitingCluster()) {
+      Files.move(directory.resolve("pods.json"), directory.resolve("pods.next"));
+      Files.copy(directory.resolve("resources.json"), directory.resolve("resources.next"));
+      cluster.write("pods.json", "{}");
+      cluster.replaceInResources("\"groupId\":7", "\"groupId\":0");
+      cluster.write("group.sh", "cp pods.next pods.json; cp resources.next resources.json");
+
+      FakeCluster.Result result = importInto(cluster);
+
+      assertThat(result.out()).as(result.err()).contains("\"groupId\": 7");
+    }
+  }
+
+  /** The user may change the namespace of the context while the upload runs. */
+  @Test
+  void staysInTheNamespaceOfTheGroup() throws IOException {
+    try (FakeCluster cluster = waitingCluster()) {
+      assertThat(importInto(cluster).exitCode()).isZero();
+      assertThat(cluster.calls().stream().dropWhile(call -> !call.contains("raftgroup team-a")))
+          .isNotEmpty()
+          .allMatch(call -> call.contains("--namespace=default"));
+    }
+  }
+
+  @Test
+  void keepsWaitingAfterAFailedReadUnlessTheGroupIsGone() throws IOException {
+    String failsSecondRead = "echo >>reads; [ $(wc -l <reads) -eq 2 ] && echo '%s' >&2 && exit 1";
+    try (FakeCluster cluster = waitingCluster()) {
+      cluster.write("group.sh", failsSecondRead.formatted("connection refused"));
+      FakeCluster.Result result = importInto(cluster);
+      assertThat(result.exitCode()).as(result.err()).isZero();
+      assertThat(result.err()).contains("connection refused");
+
+      cluster.write("reads", "");
+      cluster.write("group.sh", failsSecondRead.formatted("raftgroups \"team-a\" not found"));
+      assertThat(importInto(cluster).exitCode()).isEqualTo(1);
+    }
+  }
 }
