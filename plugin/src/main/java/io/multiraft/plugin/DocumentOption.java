@@ -75,6 +75,14 @@ final class DocumentOption {
     }
   }
 
+  /** The same for a document that others follow, which YAML must separate. */
+  void printSample(Object document, PrintWriter out) {
+    if (format == Format.YAML) {
+      out.println("---");
+    }
+    print(document, out);
+  }
+
   /** Prints one of a stream of documents: a line of JSON, or a document of a YAML stream. */
   void printNext(Object document, PrintWriter out) {
     try {

@@ -136,7 +136,9 @@ final class TopCommand implements Runnable {
     if (load.nodes().isEmpty() && !watch) {
       throw new CommandFailure(String.join("\n", load.errors()));
     }
-    if (document.isPresent()) {
+    if (document.isPresent() && watch) {
+      document.printSample(load, out);
+    } else if (document.isPresent()) {
       document.print(load, out);
     } else {
       table(load, raft.terminal()).forEach(out::println);

@@ -3,11 +3,14 @@ package io.multiraft.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,5 +114,30 @@ class TopCommandTest {
       assertThat(upgrading.out()).contains("team-0000");
       assertThat(upgrading.err()).contains("Upgrade demo-1, demo-2 to see it.");
     }
+  }
+
+  @Test
+  void watchesAsAStreamOfDocuments() throws IOException {
+    try (FakeCluster cluster = cluster(1)) {
+      assertThat(firstSample(cluster, "yaml")).startsWith("---\ngroups:\n");
+      assertThat(firstSample(cluster, "json")).startsWith("{\n  \"groups\": [\n");
+    }
+  }
+
+  /** Interrupts the command when it flushes its output. */
+  private static String firstSample(FakeCluster cluster, String format) {
+    StringWriter out =
+        new StringWriter() {
+          @Override
+          public void flush() {
+            Thread.currentThread().interrupt();
+          }
+        };
+    KubectlRaft.commandLine(cluster.kubectl().toString(), Optional::empty)
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(new StringWriter()))
+        .execute("top", "-w", "-o", format);
+    assertThat(Thread.interrupted()).isTrue();
+    return out.toString();
   }
 }
