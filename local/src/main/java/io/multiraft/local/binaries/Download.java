@@ -3,10 +3,10 @@ package io.multiraft.local.binaries;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,28 +23,34 @@ import java.util.Locale;
  */
 final class Download {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
   private static final int BUFFER_BYTES = 1 << 16;
   private static final long MAX_FILE_BYTES = 512L << 20;
   private static final int MAX_TEXT_CHARACTERS = 1 << 20;
   private static final long PROGRESS_STEP_BYTES = 1L << 20;
 
   private final ProgressListener progress;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .connectTimeout(CONNECT_TIMEOUT)
-          .followRedirects(HttpClient.Redirect.NORMAL)
-          .build();
+  private final Duration readTimeout;
 
   Download(ProgressListener progress) {
+    this(progress, READ_TIMEOUT);
+  }
+
+  /**
+   * @param readTimeout how long a server may be silent
+   */
+  Download(ProgressListener progress, Duration readTimeout) {
     this.progress = progress;
+    this.readTimeout = readTimeout;
   }
 
   /** Downloads a small text, such as a file with checksums. */
-  String text(URI source) throws IOException, InterruptedException {
-    HttpResponse<InputStream> response = send(source);
-    try (InputStream in = response.body()) {
+  String text(URI source) throws IOException {
+    HttpURLConnection connection = connect(source);
+    try (InputStream in = body(source, connection)) {
       return new String(in.readNBytes(MAX_TEXT_CHARACTERS), StandardCharsets.UTF_8);
+    } catch (SocketTimeoutException e) {
+      throw stalled(source, e);
     }
   }
 
@@ -58,6 +64,7 @@ final class Download {
     progress.message("downloading " + source);
     Files.createDirectories(target.getParent());
     Path part = Files.createTempFile(target.getParent(), target.getFileName().toString(), ".part");
+    part.toFile().deleteOnExit(); // after Ctrl-C
     try {
       String found = receive(source, part);
       if (!found.equals(sha256.toLowerCase(Locale.ROOT))) {
@@ -73,17 +80,21 @@ final class Download {
   }
 
   private String receive(URI source, Path target) throws IOException, InterruptedException {
-    HttpResponse<InputStream> response = send(source);
-    long expectedBytes = response.headers().firstValueAsLong("content-length").orElse(-1);
+    HttpURLConnection connection = connect(source);
+    long expectedBytes;
     MessageDigest digest = sha256();
     long bytes = 0;
     long nextProgress = 0;
     String path = source.getPath();
     String task = "Downloading " + path.substring(path.lastIndexOf('/') + 1);
-    try (InputStream in = response.body();
+    try (InputStream in = body(source, connection);
         OutputStream out = Files.newOutputStream(target)) {
+      expectedBytes = connection.getContentLengthLong();
       byte[] buffer = new byte[BUFFER_BYTES];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
         out.write(buffer, 0, read);
         digest.update(buffer, 0, read);
         bytes += read;
@@ -96,6 +107,8 @@ final class Download {
           nextProgress += PROGRESS_STEP_BYTES;
         }
       }
+    } catch (SocketTimeoutException e) {
+      throw stalled(source, e);
     }
     if (expectedBytes >= 0 && bytes != expectedBytes) {
       throw new IOException(
@@ -104,15 +117,32 @@ final class Download {
     return HexFormat.of().formatHex(digest.digest());
   }
 
-  private HttpResponse<InputStream> send(URI source) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(source).timeout(RESPONSE_TIMEOUT).build();
-    HttpResponse<InputStream> response =
-        http.send(request, HttpResponse.BodyHandlers.ofInputStream());
-    if (response.statusCode() != 200) {
-      response.body().close();
-      throw new IOException(source + " returned HTTP status " + response.statusCode());
+  /** Not with HttpClient, whose timeout ends when the headers have arrived. */
+  private HttpURLConnection connect(URI source) throws IOException {
+    HttpURLConnection connection = (HttpURLConnection) source.toURL().openConnection();
+    connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
+    connection.setReadTimeout((int) readTimeout.toMillis());
+    connection.setRequestProperty("Accept", "*/*");
+    try {
+      connection.connect();
+    } catch (UnknownHostException e) { // whose message is only the name
+      throw new IOException("cannot resolve " + e.getMessage(), e);
     }
-    return response;
+    return connection;
+  }
+
+  private static InputStream body(URI source, HttpURLConnection connection) throws IOException {
+    int status = connection.getResponseCode();
+    if (status != 200) {
+      connection.disconnect();
+      throw new IOException(source + " returned HTTP status " + status);
+    }
+    return connection.getInputStream();
+  }
+
+  private IOException stalled(URI source, SocketTimeoutException e) {
+    return new IOException(
+        "%s sent nothing for %d s".formatted(source, readTimeout.toSeconds()), e);
   }
 
   private static MessageDigest sha256() {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Downloads releases from a local web server. */
@@ -154,6 +156,25 @@ class BinariesTest {
   void rejectsAndDeletesIncompleteDownloads() throws IOException {
     cutOff = API_SERVER;
     assertRefused("download failed");
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void givesUpAndDeletesDownloadsThatStall() {
+    server.createContext(
+        "/stalls",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 2);
+          exchange.getResponseBody().write('x');
+          exchange.getResponseBody().flush();
+        });
+    URI source = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/stalls");
+    Download download = new Download(progress, Duration.ofSeconds(1));
+
+    assertThatThrownBy(() -> download.file(source, "", directory.resolve("file")))
+        .hasMessage(source + " sent nothing for 1 s");
+    assertThat(directory).isEmptyDirectory();
+    assertThatThrownBy(() -> download.text(source)).hasMessage(source + " sent nothing for 1 s");
   }
 
   @Test
