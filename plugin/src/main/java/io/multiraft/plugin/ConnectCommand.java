@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -27,6 +29,7 @@ import picocli.CommandLine.Spec;
     })
 final class ConnectCommand implements Callable<Integer> {
   private static final int ETCD_PORT = 2379;
+  private static final int EXIT_TIMEOUT_SECONDS = 5;
   private static final Set<String> TLS_VARIABLES =
       Set.of("ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY", "ETCDCTL_INSECURE_TRANSPORT");
 
@@ -106,10 +109,31 @@ final class ConnectCommand implements Callable<Integer> {
   private int run(String endpoint) throws InterruptedException {
     ProcessBuilder program = new ProcessBuilder(command).inheritIO();
     configureEtcdctl(program.environment(), endpoint);
+    CompletableFuture<Process> child = new CompletableFuture<>();
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> passOnSigterm(child)));
     try {
-      return program.start().waitFor();
+      child.complete(program.start());
+      return child.join().waitFor();
     } catch (IOException e) {
       throw new CommandFailure("Cannot run %s: %s".formatted(command.get(0), e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Ctrl-C reaches the child from the terminal, and what it does then is up to it. A shutdown hook
+   * can tell the signals apart only by the name of the thread that the JVM starts for each.
+   */
+  private static void passOnSigterm(CompletableFuture<Process> child) {
+    if (Thread.getAllStackTraces().keySet().stream()
+        .anyMatch(thread -> thread.getName().equals("SIGTERM handler"))) {
+      child
+          .thenCompose(
+              process -> {
+                process.destroy();
+                return process.onExit();
+              })
+          .completeOnTimeout(null, EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+          .join();
     }
   }
 }

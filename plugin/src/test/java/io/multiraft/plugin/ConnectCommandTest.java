@@ -1,5 +1,6 @@
 package io.multiraft.plugin;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,5 +73,37 @@ class ConnectCommandTest {
             .subcommand()
             .matchedPositionalValue(0, "");
     assertThat(group).isEqualTo("team-a");
+  }
+
+  @Test
+  void endsItsCommandWhenItIsTerminated(@TempDir Path directory) throws Exception {
+    try (FakeCluster fake = new FakeCluster(directory, List.of("team-a"))) {
+      fake.replaceInResources("\"groupId\"", "\"members\":[{\"node\":\"demo-0\"}],\"groupId\"");
+      ProcessBuilder builder =
+          new ProcessBuilder(
+                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                  "-cp",
+                  System.getProperty("java.class.path"),
+                  KubectlRaft.class.getName(),
+                  "connect",
+                  "team-a",
+                  "--",
+                  "sh",
+                  "-c",
+                  "echo $$; exec sleep 600")
+              .redirectError(ProcessBuilder.Redirect.INHERIT);
+      builder.environment().put("PATH", directory + ":" + System.getenv("PATH"));
+      Process connect = builder.start();
+      ProcessHandle child =
+          ProcessHandle.of(Long.parseLong(connect.inputReader(UTF_8).readLine())).orElseThrow();
+      try {
+        connect.destroy();
+        assertThat(connect.waitFor(1, TimeUnit.MINUTES)).isTrue();
+        assertThat(child.isAlive()).isFalse();
+      } finally {
+        child.destroyForcibly();
+        connect.destroyForcibly();
+      }
+    }
   }
 }
