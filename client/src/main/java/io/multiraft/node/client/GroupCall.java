@@ -134,6 +134,9 @@ final class GroupCall implements Call, RaftClient.Submission {
     if (isDone()) {
       return; // cancelled by the caller
     }
+    if (sent && isRetryable()) {
+      router.checkLeader(groupId); // a former leader may hold reads for longer than they wait
+    }
     if (sent && !isRetryable()) {
       fail(Kind.UNKNOWN_OUTCOME, "timed out; the command may still be committed");
     } else {

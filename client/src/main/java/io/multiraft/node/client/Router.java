@@ -115,6 +115,13 @@ final class Router {
     }
   }
 
+  /** Asks for the group's leader, while requests still go to the known one. */
+  void checkLeader(int groupId) {
+    if (!closed) {
+      findLeader(route(groupId), 0);
+    }
+  }
+
   private void scheduleFlush() {
     loop.execute(this::flush);
   }
@@ -208,12 +215,17 @@ final class Router {
   }
 
   private void leaderFound(Route route, NodeConnection leader) {
-    route.leader = leader;
+    // On another connection to the same node, commands could overtake earlier ones.
+    if (route.leader == null
+        || leader.node().isEmpty()
+        || !leader.node().equals(route.leader.node())) {
+      route.leader = leader;
+    }
     route.nodesWithoutGroup = 0;
     route.failedLookups = 0;
     route.endSearch();
     for (GroupCall call = route.waiting.poll(); call != null; call = route.waiting.poll()) {
-      send(leader, call);
+      send(route.leader, call);
     }
     scheduleFlush();
   }

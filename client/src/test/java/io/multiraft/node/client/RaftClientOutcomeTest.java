@@ -35,8 +35,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,6 +70,11 @@ class RaftClientOutcomeTest {
   private final AtomicInteger writes = new AtomicInteger();
   private final AtomicInteger reads = new AtomicInteger();
   private final Queue<RequestFrame> held = new ArrayDeque<>();
+
+  /** Reads are never answered; it is noted how many lookups came before each. */
+  private volatile boolean holdsReads;
+
+  private final Set<Integer> lookupsBeforeReads = ConcurrentHashMap.newKeySet();
 
   /** Writes are answered after the client has sent this many pings. */
   private final AtomicInteger pingsToAwait = new AtomicInteger();
@@ -119,6 +126,10 @@ class RaftClientOutcomeTest {
           request = decoding.readInbound()) {
         if (request.type() == MessageType.CLIENT_REQUEST && pingsToAwait.get() > 0) {
           held.add(request);
+          continue;
+        }
+        if (request.type() == MessageType.READ_REQUEST && holdsReads) {
+          lookupsBeforeReads.add(lookups.get());
           continue;
         }
         ResponseFrame answer = answer(request, decoder);
@@ -376,6 +387,22 @@ class RaftClientOutcomeTest {
   @Test
   void writeWithoutResponseHasUnknownOutcome() throws Exception {
     assertUnknownWithoutResponse(List.of("127.0.0.1:" + server.getLocalPort()));
+  }
+
+  @Test
+  void asksForTheLeaderAgainAfterAReadTimedOut() throws Exception {
+    List<String> endpoints = List.of("127.0.0.1:" + server.getLocalPort());
+    try (RaftClient impatient =
+        RaftClient.connect(ClientConfig.of(endpoints).withRequestTimeoutMillis(300))) {
+      holdsReads = true;
+      Awaitility.await("a read follows a second lookup")
+          .atMost(60, TimeUnit.SECONDS)
+          .until(
+              () -> {
+                assertFails(impatient.read(7, new byte[1]), Kind.PASSING);
+                return lookupsBeforeReads.size() > 1;
+              });
+    }
   }
 
   /** The sweep that times out the silent node also asks the next one. */

@@ -345,6 +345,9 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
           ended = true;
         }
       }
+      if (is(status, GrpcStatus.NO_LEADER) || is(status, GrpcStatus.ACCESS_UNKNOWN)) {
+        locator.avoid(group, address);
+      }
       if (retry) {
         locateNode();
       } else if (closes) {
@@ -358,8 +361,12 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     String text = status.getDescription();
     return status.getCode() == Status.Code.NOT_FOUND
         ? text == null || !text.startsWith("etcdserver: ")
-        : status.getCode() == Status.Code.UNAVAILABLE
-            && GrpcStatus.STOPPED.getDescription().equals(text);
+        : is(status, GrpcStatus.STOPPED);
+  }
+
+  private static boolean is(Status received, Status known) {
+    return received.getCode() == known.getCode()
+        && known.getDescription().equals(received.getDescription());
   }
 
   /**

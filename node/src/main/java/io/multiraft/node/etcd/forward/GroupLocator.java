@@ -38,6 +38,9 @@ final class GroupLocator implements AutoCloseable {
   /** How long a failed search is cached. */
   private static final long NOT_FOUND_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  /** In an election no member has a leader, and many calls fail at once. */
+  private static final long AVOID_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
   private static final long ADDRESS_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final Status TOO_MANY_SEARCHES =
@@ -112,14 +115,48 @@ final class GroupLocator implements AutoCloseable {
       search = new Search(group, fallback);
       searches.put(group, search);
     }
+    search.location.whenComplete((found, failure) -> searchEnded());
+    addresses().whenComplete(search::ask);
+    return search.location;
+  }
+
+  private synchronized void searchEnded() {
+    activeSearches--;
+  }
+
+  /**
+   * The member on this node has no leader, and may be cut off or removed. Looks for another one;
+   * calls go to this one until it is found, so none waits for that.
+   */
+  void avoid(String group, InetSocketAddress node) {
+    Search known;
+    Search search = new Search(group, Optional.empty());
+    synchronized (this) {
+      known = searches.get(group);
+      long now = System.nanoTime();
+      if (known == null
+          || !known.hasFound(node)
+          || now - known.mayAvoidNanos < 0
+          || closed
+          || activeSearches == MAX_SEARCHES) {
+        return;
+      }
+      known.mayAvoidNanos = now + AVOID_INTERVAL_NANOS;
+      search.mayAvoidNanos = known.mayAvoidNanos;
+      activeSearches++;
+    }
     search.location.whenComplete(
         (found, failure) -> {
           synchronized (this) {
-            activeSearches--;
+            if (found instanceof Location.Node) {
+              searches.replace(group, known, search);
+            }
           }
+          searchEnded();
         });
-    addresses().whenComplete(search::ask);
-    return search.location;
+    addresses()
+        .thenApply(all -> all.stream().filter(other -> !other.equals(node)).toList())
+        .whenComplete(search::ask);
   }
 
   /** Removes a cached location that is outdated or unreachable. */
@@ -218,6 +255,9 @@ final class GroupLocator implements AutoCloseable {
 
     /** Whether the node that was found has fallen silent. Guarded by the locator. */
     private boolean isSuspect;
+
+    /** From when another node may be looked for. Guarded by the locator. */
+    private long mayAvoidNanos = System.nanoTime();
 
     private int pendingCount;
     private int unreachableCount;

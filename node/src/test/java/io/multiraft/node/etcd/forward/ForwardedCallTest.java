@@ -49,6 +49,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -193,9 +194,9 @@ class ForwardedCallTest {
     return call;
   }
 
-  private GroupLocator locator(EtcdPort node) {
-    return new GroupLocator(
-        NodeAddresses.of(List.of("127.0.0.1:" + node.port())), channels, probes::add);
+  private GroupLocator locator(EtcdPort... nodes) {
+    List<String> addresses = Stream.of(nodes).map(node -> "127.0.0.1:" + node.port()).toList();
+    return new GroupLocator(NodeAddresses.of(addresses), channels, probes::add);
   }
 
   /** Its small response needs no worker. */
@@ -375,6 +376,45 @@ class ForwardedCallTest {
       await().atMost(60, TimeUnit.SECONDS).until(() -> locator.locate(GROUP) != place);
       assertThat(locator.locate(GROUP).join()).as("no other node has it").isEqualTo(place.join());
     }
+  }
+
+  @Test
+  void leavesAMemberWithoutALeaderIfThereIsAnother() throws Exception {
+    InMemoryGroup one = new InMemoryGroup(7, "team-a");
+    InMemoryGroup other = new InMemoryGroup(7, "team-a");
+    one.failure = new RaftException(RaftException.Reason.NO_LEADER, "it is cut off");
+    other.failure = one.failure;
+    try (EtcdPort first = new EtcdPort(Optional.empty(), 60_000, one);
+        EtcdPort second = new EtcdPort(Optional.empty(), 60_000, other);
+        GroupLocator locator = locator(first, second);
+        ClientChannels links = new ClientChannels(channels)) {
+      GroupLocator.Location before = find(locator).join();
+      await("a call finds no leader, and the other node answers in time")
+          .atMost(60, TimeUnit.SECONDS)
+          .until(() -> !afterFailedPut(locator, links).equals(before));
+    }
+  }
+
+  @Test
+  void staysWithTheOnlyMemberThoughItHasNoLeader() throws Exception {
+    InMemoryGroup group = new InMemoryGroup(7, "team-a");
+    group.failure = new RaftException(RaftException.Reason.NO_LEADER, "it is cut off");
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      GroupLocator.Location before = find(locator).join();
+      assertThat(afterFailedPut(locator, links)).isEqualTo(before);
+    }
+  }
+
+  /** Returns where the next call goes. */
+  private GroupLocator.Location afterFailedPut(GroupLocator locator, ClientChannels links)
+      throws Exception {
+    ClientPut client = new ClientPut(links);
+    put(locator, client);
+    assertThat(client.closed.get(1, TimeUnit.MINUTES).getDescription())
+        .isEqualTo("etcdserver: no leader");
+    return locator.locate(GROUP).join();
   }
 
   /** With UNKNOWN, etcd's clients neither repeat a read nor resume a watch. */
