@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Connects to a group through a node that has one of its members, and through another node if that
@@ -24,6 +26,9 @@ final class GroupConnector implements LocalPort.Upstream, AutoCloseable {
   private final Optional<NodeTls> tls;
   private Tunnel tunnel;
   private Pod pod;
+
+  /** The tunnel before, which may only have been busy: its connections go on. */
+  private Tunnel retired;
 
   /** Each failure moves on to the next node, since a frozen one counts as ready for a while. */
   private int failedTunnels;
@@ -118,7 +123,10 @@ final class GroupConnector implements LocalPort.Upstream, AutoCloseable {
 
   private synchronized void forget(Tunnel failed) {
     if (failed.equals(tunnel)) { // else another connection has noticed it first
-      close();
+      if (retired != null) {
+        retired.close();
+      }
+      retired = failed;
       tunnel = null;
       failedTunnels++;
     }
@@ -126,8 +134,6 @@ final class GroupConnector implements LocalPort.Upstream, AutoCloseable {
 
   @Override
   public synchronized void close() {
-    if (tunnel != null) {
-      tunnel.close();
-    }
+    Stream.of(tunnel, retired).filter(Objects::nonNull).forEach(Tunnel::close);
   }
 }
