@@ -43,6 +43,7 @@ final class OperatorMetrics implements Metrics {
               Reason.SERVICE_NAME_TAKEN,
               Reason.TOKEN_MISSING,
               Reason.TLS_SECRET_UNUSABLE,
+              Reason.VOLUME_DELETED,
               Reason.UNRECOGNIZED_VALUE)
           .map(Reason::text)
           .collect(Collectors.toUnmodifiableSet());

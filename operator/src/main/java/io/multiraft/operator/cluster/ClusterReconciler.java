@@ -65,6 +65,7 @@ public final class ClusterReconciler implements Reconciler<RaftCluster> {
         List.of(
             objects::readSettings,
             objects::issueCertificates,
+            objects::ensureToken,
             nodes::observeNodes,
             capacity::scaleDown,
             nodes::readQuorums,
@@ -73,6 +74,7 @@ public final class ClusterReconciler implements Reconciler<RaftCluster> {
             groups::sweepOrphans,
             capacity::growVolumes,
             capacity::replaceLostVolumes,
+            capacity::keepDeletedVolumes,
             groups::readMemberMoves,
             statusPhase::summarize,
             statusPhase::recordNodeEvents,

@@ -31,6 +31,12 @@ final class ObjectPhase {
     context.obstacle = objects.issueCertificates(context.settings);
   }
 
+  /** Also while the cluster is paused: without the token, no node answers a new operator. */
+  void ensureToken(ClusterContext context) {
+    Optional<Obstacle> missing = objects.ensureToken(context.settings);
+    context.obstacle = context.obstacle.or(() -> missing);
+  }
+
   /** Also while the cluster is paused, as far as that keeps volumes. */
   void setClaimOwners(ClusterContext context) {
     Optional<Obstacle> refused =

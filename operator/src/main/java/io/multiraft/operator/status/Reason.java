@@ -42,6 +42,10 @@ public enum Reason {
       "Secret %s must have the cluster's token in the key 'token', as one line of"
           + " printable ASCII characters."),
   TLS_SECRET_UNUSABLE("TlsSecretUnusable", "Cannot use Secret %s for TLS: %s."),
+  VOLUME_DELETED(
+      "VolumeDeleted",
+      "The volume claim of %s was deleted, and its data goes as soon as the pod ends. Back up the"
+          + " groups, then delete these pods, one at a time."),
   VOLUME_OUT_OF_REACH("VolumeOutOfReach", "%s cannot run: %s. %s."),
   OLD_DISK(
       "OldDisk",

@@ -440,4 +440,17 @@ class ClusterIT {
       soon().until(() -> world.fleet().node(0).watchers() == 0);
     }
   }
+
+  @Test
+  void anOperatorThatStartsWhileAClusterIsPausedKnowsItsToken() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(3);
+      world.stopOperator();
+      world.patchSpec(RaftCluster.class, "demo", "{\"paused\":true}");
+      world.createGroup("team-a");
+      world.startOperator();
+      soon().until(() -> world.isReady("team-a"));
+    }
+  }
 }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Claims are enlarged with the spec, by a real API server that refuses what it would refuse. */
@@ -83,6 +84,29 @@ class VolumeIT {
       assertThat(isBeingDeleted(world, 1)).as("of the right class").isFalse();
       assertThat(isBeingDeleted(world, 2)).as("with a volume").isFalse();
     }
+  }
+
+  @Test
+  void aPodWhoseClaimWasDeletedIsReportedAndNotReplaced() throws Exception {
+    try (World world = new World()) {
+      start(world, true);
+      List<String> pods = podUids(world);
+      claims(world, 2).delete();
+      soon().until(() -> isReason(world, "VolumeDeleted"));
+      assertThat(world.clusterCondition("Healthy").orElseThrow().message()).contains("demo-2");
+
+      world.changeImage("other");
+      soon().until(() -> world.playPods() && isReason(world, "VolumeDeleted"));
+      world.playPods(); // now the StatefulSet's status has the new revision
+      world.letLook();
+
+      assertThat(world.cluster().getStatus().disruption()).isNull();
+      assertThat(podUids(world)).isEqualTo(pods);
+    }
+  }
+
+  private static List<String> podUids(World world) {
+    return IntStream.range(0, NODES).mapToObj(at -> world.pod(at).getMetadata().getUid()).toList();
   }
 
   /** It goes when the finalizer does that Kubernetes protects it with. */

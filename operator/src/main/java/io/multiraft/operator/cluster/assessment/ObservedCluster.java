@@ -43,7 +43,8 @@ public record ObservedCluster(
   /**
    * How far the steps of the reconcile got.
    *
-   * @param obstacle what kept the objects from being written; empty when nothing did
+   * @param obstacle what kept objects from being written or pods from being replaced; empty when
+   *     nothing did
    * @param orphans groups on nodes without a RaftGroup, each described for people
    * @param lostVolumes nodes that cannot run where their volume is
    * @param memberMoves members that move to other nodes for an even load

@@ -49,11 +49,7 @@ public final class ClusterObjects {
    * @param obstacle what kept the objects from being written; empty when nothing did
    * @param statefulSet as it is now, and with it all that pods need; null when it was not written
    */
-  public record Made(Optional<Obstacle> obstacle, StatefulSet statefulSet) {
-    public static Made not(Optional<Obstacle> obstacle) {
-      return new Made(obstacle, null);
-    }
-  }
+  public record Made(Optional<Obstacle> obstacle, StatefulSet statefulSet) {}
 
   public ClusterObjects(
       KubernetesClient client,
@@ -76,6 +72,17 @@ public final class ClusterObjects {
       return obstacle(Reason.NAME_TAKEN, e.getMessage());
     } catch (KubernetesClientException e) {
       return refused(settings, "a Secret with certificates", e);
+    }
+  }
+
+  /** Reads the admin token, and makes its Secret if that is missing. */
+  public Optional<Obstacle> ensureToken(ClusterSettings settings) {
+    try {
+      return tokens.ensure(settings)
+          ? Optional.empty()
+          : obstacle(Reason.TOKEN_MISSING, settings.tokenSecretName());
+    } catch (KubernetesClientException e) {
+      return refused(settings, "Secret " + settings.tokenSecretName(), e);
     }
   }
 
@@ -111,19 +118,15 @@ public final class ClusterObjects {
             .collect(Collectors.toSet()));
   }
 
-  /** Token, then everything that pods need, then the pods. */
+  /** Everything that pods need, then the pods. */
   public Made applyAll(
       ClusterSettings settings,
       RaftClusterSpec spec,
       Quorums quorums,
       Context<RaftCluster> context) {
-    String step = "Secret " + settings.tokenSecretName();
+    String step = "ServiceAccount " + settings.name();
     StatefulSet statefulSet = null;
     try {
-      if (!tokens.ensure(settings)) {
-        return Made.not(obstacle(Reason.TOKEN_MISSING, settings.tokenSecretName()));
-      }
-      step = "ServiceAccount " + settings.name();
       apply(Services.serviceAccount(settings), ServiceAccount.class, context);
       step = "Service " + settings.nodesServiceName();
       apply(Services.nodesService(settings), Service.class, context);
