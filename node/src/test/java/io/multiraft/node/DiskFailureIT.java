@@ -1,6 +1,5 @@
 package io.multiraft.node;
 
-import java.util.concurrent.Callable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalInt;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -141,7 +141,8 @@ class DiskFailureIT {
         .atMost(60, TimeUnit.SECONDS)
         .until(node, body -> body.contains("\"lowOnSpace\":true"));
     try (Stream<String> lines =
-        http.send(request(1, "/v1/groups?watch=true"), HttpResponse.BodyHandlers.ofLines()).body()) {
+        http.send(request(1, "/v1/groups?watch=true"), HttpResponse.BodyHandlers.ofLines())
+            .body()) {
       assertThat(lines.filter(line -> line.contains("keepalive")).findFirst().orElseThrow())
           .contains("\"lowOnSpace\":true");
     }
