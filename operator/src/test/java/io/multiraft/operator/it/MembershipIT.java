@@ -203,6 +203,28 @@ class MembershipIT {
     }
   }
 
+  /** The learner may have the only current copy. */
+  @Test
+  void deletesNoReplicaOnTheWordOfALeaderWithAnOldDisk() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(2);
+      world.createGroup("team-a", 1, false, RaftGroupSpec.DeletionPolicy.Delete);
+      world.patchSpec(RaftGroup.class, "team-a", "{\"learners\":1}");
+      soon().until(() -> isSettled(world, group -> nodes(group).size() == 2));
+      int voter = Integer.parseInt(world.group("team-a").getStatus().leader().substring(5));
+      FakeNode learner = world.fleet().node(1 - voter);
+      learner.refuse(world.fleet().node(voter));
+      soon().until(() -> hasReason(world.condition("team-a", "Healthy"), "OldDisk"));
+
+      world.patchSpec(RaftGroup.class, "team-a", "{\"learners\":0}");
+      soon().until(() -> nodes(world).size() == 1);
+      world.letLook();
+
+      assertThat(learner.groupIds()).isNotEmpty();
+    }
+  }
+
   /** At most 16 groups get a new member at a time. */
   @Test
   void groupThatWaitsForItsMoveIsNotUpToDate() throws Exception {
