@@ -32,6 +32,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -306,6 +307,8 @@ class KeyValueStateMachineTest {
       assertThat(isQuick(put)).as("versions must be freed later").isFalse();
     }
     put("b", "frees them");
+    // Closing the snapshot has queued a step, and no batch is quick while that runs.
+    CompletableFuture.runAsync(() -> {}, Sweeper.SHARED_THREAD).join();
     assertThat(isQuick(put)).isTrue();
     put("c", "large".repeat(40_000));
     KvCommand replace = new KvCommand.Put(PutRequest.newBuilder().setKey(bytes("c")).build());
