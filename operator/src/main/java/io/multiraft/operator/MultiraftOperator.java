@@ -20,6 +20,7 @@ import io.multiraft.operator.observe.NodeAccess;
 import io.multiraft.operator.observe.NodeObserver;
 import io.multiraft.operator.observe.ObserverListener;
 import io.multiraft.operator.status.EventRecorder;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -51,12 +52,7 @@ public final class MultiraftOperator implements AutoCloseable {
   private final Set<ClusterKey> dirty = ConcurrentHashMap.newKeySet();
 
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "timer");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("timer", true));
 
   /**
    * @param client closed with the operator

@@ -7,6 +7,7 @@ import io.multiraft.operator.observe.Backoff;
 import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +20,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -132,13 +132,13 @@ final class BackupJobs implements AutoCloseable {
   /** Names with a job. A RaftBackup that is created again has the storage of the deleted one. */
   private final Set<String> busyNames = ConcurrentHashMap.newKeySet();
 
-  private final ScheduledExecutorService backups = threads("backup-");
+  private final ScheduledExecutorService backups = threads("backup");
 
   /** Restores wait for listings, so these must not queue behind backups. */
-  private final ScheduledExecutorService listings = threads("backup-listing-");
+  private final ScheduledExecutorService listings = threads("backup-listing");
 
   /** A storage that does not answer holds a thread for minutes at each try. */
-  private final ScheduledExecutorService retries = threads("backup-retry-");
+  private final ScheduledExecutorService retries = threads("backup-retry");
 
   /**
    * @param onEnd called when a job has ended, on its thread
@@ -147,15 +147,8 @@ final class BackupJobs implements AutoCloseable {
     this.onEnd = onEnd;
   }
 
-  private static ScheduledExecutorService threads(String prefix) {
-    AtomicInteger number = new AtomicInteger();
-    return Executors.newScheduledThreadPool(
-        AT_ONCE,
-        task -> {
-          Thread thread = new Thread(task, prefix + number.incrementAndGet());
-          thread.setDaemon(true);
-          return thread;
-        });
+  private static ScheduledExecutorService threads(String name) {
+    return Executors.newScheduledThreadPool(AT_ONCE, new DefaultThreadFactory(name, true));
   }
 
   /** What was seen by another spec is forgotten: what failed may work now, and be elsewhere. */

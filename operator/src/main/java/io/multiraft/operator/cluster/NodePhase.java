@@ -67,8 +67,9 @@ final class NodePhase {
   }
 
   void readQuorums(ClusterContext context) {
+    List<NodeView> views = observer.views(context.key);
     context.quorums =
-        new Quorums(observer.views(context.key).stream().map(NodeView::snapshot).toList());
+        new Quorums(views.stream().map(NodeView::snapshot).toList(), NodeView.refused(views));
   }
 
   void forget(ClusterKey key) {

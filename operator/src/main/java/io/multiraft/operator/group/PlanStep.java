@@ -144,16 +144,13 @@ final class PlanStep {
       List<Placement.Member> members) {
     boolean isMarked =
         cluster.getStatus() != null && cluster.getStatus().groupIdHighWater() != null;
-    if (!silent.isEmpty() && !isMarked && !ids.hasBegun(key)) {
-      // Thousands of groups may wait like this, so none asks the API server for the mark.
-      return blocked(Reason.WAITING_FOR_NODES, false, String.join(", ", silent));
-    }
     long highestOnNodes = views.stream().mapToLong(NodeView::highestGroupIdSeen).max().orElse(0);
     GroupIds.Answer answer =
         ids.next(
             key,
             cluster.getMetadata().getUid(),
-            new GroupIds.Knowledge(silent, highestOnNodes, () -> index.highestGroupId(key)));
+            new GroupIds.Knowledge(
+                silent, isMarked, highestOnNodes, () -> index.highestGroupId(key)));
     if (answer instanceof GroupIds.Answer.Given given) {
       return new Outcome.Planned(new GroupPlan(given.groupId(), members));
     }

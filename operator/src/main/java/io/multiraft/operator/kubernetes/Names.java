@@ -78,6 +78,11 @@ public final class Names {
         : -1;
   }
 
+  /** The volume claim of a pod, as its StatefulSet names it. */
+  public static String claimName(String pod) {
+    return DATA_VOLUME + "-" + pod;
+  }
+
   /** A controller reference to a resource of ours. */
   public static OwnerReference owner(String kind, String name, String uid) {
     return new OwnerReferenceBuilder()

@@ -2,6 +2,7 @@ package io.multiraft.operator.observe;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.multiraft.operator.admin.AdminApi;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -69,12 +70,7 @@ public final class NodeObserver implements AutoCloseable {
     this.tokens = tokens;
     this.listener = listener;
     this.timer =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              Thread thread = new Thread(task, "node-streams");
-              thread.setDaemon(true);
-              return thread;
-            });
+        Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("node-streams", true));
   }
 
   /** Follows exactly these pods of the cluster from now on; the same again changes nothing. */

@@ -24,8 +24,13 @@ import java.util.stream.Stream;
 public final class Quorums {
   private final Map<String, NodeSnapshot> byPod = new HashMap<>();
   private final Map<Integer, NodeSnapshot> byNodeId = new HashMap<>();
+  private final Set<String> oldDisks;
 
-  public Quorums(List<NodeSnapshot> nodes) {
+  /**
+   * @param oldDisks pods whose nodes others refuse, since their disk is an old copy
+   */
+  public Quorums(List<NodeSnapshot> nodes, Set<String> oldDisks) {
+    this.oldDisks = Set.copyOf(oldDisks);
     for (NodeSnapshot node : nodes) {
       byPod.put(node.podName(), node);
       if (node.nodeId() > 0) {
@@ -68,20 +73,27 @@ public final class Quorums {
     return shown(group -> group.members().stream().anyMatch(one -> one.nodeId() == nodeId));
   }
 
-  /** The same without the nodes of these pods. */
-  public Quorums without(Set<String> pods) {
-    return new Quorums(
-        byPod.values().stream().filter(node -> !pods.contains(node.podName())).toList());
+  /** Whether others refuse the node, since its disk is an old copy. */
+  public boolean hasOldDisk(String pod) {
+    return oldDisks.contains(pod);
   }
 
-  /** Groups that are led, and of which a majority serves without this node, with their ids. */
+  /**
+   * Groups that are led, and of which a majority serves without this node and without old disks,
+   * with their ids.
+   */
   public Set<String> servedWithout(int nodeId) {
-    return shown(
+    Quorums current = new Quorums(withCurrentDisks().toList(), Set.of());
+    return current.shown(
         group ->
             group.isLeader()
                 && group.isServing()
                 && group.leaderNodeId() != nodeId
-                && count(group, nodeId).isServedElsewhere());
+                && current.count(group, nodeId).isServedElsewhere());
+  }
+
+  private Stream<NodeSnapshot> withCurrentDisks() {
+    return byPod.values().stream().filter(node -> !hasOldDisk(node.podName()));
   }
 
   private Set<String> shown(Predicate<GroupDocument> which) {
@@ -154,7 +166,7 @@ public final class Quorums {
 
   /** The group as its leader shows it; one that was cut off may still show itself, too. */
   private Optional<GroupDocument> leader(GroupDocument replica) {
-    return byPod.values().stream()
+    return withCurrentDisks()
         .filter(NodeSnapshot::isSynced)
         .flatMap(node -> Stream.ofNullable(node.groups().get(replica.groupId())))
         .filter(shown -> shown.isLeader() && shown.resourceUid().equals(replica.resourceUid()))

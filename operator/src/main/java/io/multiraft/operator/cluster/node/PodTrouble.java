@@ -129,8 +129,8 @@ public record PodTrouble(String pod, String reason, String details, boolean need
                   shortened(one.getMessage().replaceFirst("[.] (no new claims|preemption).*", ""));
               String claim =
                   words.contains("PersistentVolumeClaim") || words.contains("storageclass")
-                      ? "; see 'kubectl describe pvc %s-%s'"
-                          .formatted(Names.DATA_VOLUME, pod.getMetadata().getName())
+                      ? "; see 'kubectl describe pvc %s'"
+                          .formatted(Names.claimName(pod.getMetadata().getName()))
                       : "";
               return new PodTrouble(
                   pod.getMetadata().getName(), "Unschedulable", words + claim, lasts);

@@ -51,8 +51,7 @@ final class ClaimOwnerStep {
    */
   void setOwners(
       ClusterSettings settings, Stream<PersistentVolumeClaim> claims, Set<String> leaving) {
-    Pattern ofNodes =
-        Pattern.compile(Pattern.quote(Names.DATA_VOLUME + "-" + settings.name()) + "-\\d+");
+    Pattern ofNodes = Pattern.compile(Pattern.quote(Names.claimName(settings.name())) + "-\\d+");
     claims
         .filter(claim -> ofNodes.matcher(claim.getMetadata().getName()).matches())
         .forEach(
@@ -73,8 +72,9 @@ final class ClaimOwnerStep {
     }
     // A StatefulSet that an earlier release of the operator made may be one.
     owners.removeIf(owner -> Set.of(CLUSTER, "StatefulSet").contains(owner.getKind()));
-    String pod = claim.getMetadata().getName().substring(Names.DATA_VOLUME.length() + 1);
-    if (settings.storage().whenDeleted().equals(DELETE) && !leaving.contains(pod)) {
+    boolean leaves =
+        leaving.stream().map(Names::claimName).anyMatch(claim.getMetadata().getName()::equals);
+    if (settings.storage().whenDeleted().equals(DELETE) && !leaves) {
       owners.add(
           new OwnerReferenceBuilder(Names.owner(CLUSTER, settings.name(), settings.owner().uid()))
               .withController(null) // or the StatefulSet's controller would not touch the claim

@@ -123,7 +123,6 @@ public final class LostVolumeStep {
    * Replaces volumes that are lost for good, where that is allowed.
    *
    * @param claims the cluster's, as they were a moment ago
-   * @param refused pods whose nodes others do not talk to
    */
   public Outcome replaceLost(
       ClusterKey key,
@@ -131,17 +130,16 @@ public final class LostVolumeStep {
       List<String> expected,
       List<Pod> pods,
       List<PersistentVolumeClaim> claims,
-      Quorums quorums,
-      Set<String> refused) {
+      Quorums quorums) {
     List<Stuck> found =
         pods.stream()
             .filter(pod -> expected.contains(pod.getMetadata().getName()))
-            .flatMap(pod -> stuck(key, cluster, pod, claims, quorums, refused).stream())
+            .flatMap(pod -> stuck(key, cluster, pod, claims, quorums).stream())
             .toList();
     List<Outcome> outcomes = new ArrayList<>();
     boolean isOneReplaced = false;
     for (Stuck stuck : found) {
-      Optional<Outcome> obstacle = obstacle(key, cluster, stuck, quorums, refused);
+      Optional<Outcome> obstacle = obstacle(key, cluster, stuck, quorums);
       if (obstacle.isEmpty() && !isOneReplaced) {
         replace(key, cluster, stuck);
         isOneReplaced = true;
@@ -154,7 +152,7 @@ public final class LostVolumeStep {
 
   /** What keeps the node from beginning again with an empty volume now. */
   private Optional<Outcome> obstacle(
-      ClusterKey key, RaftCluster cluster, Stuck stuck, Quorums quorums, Set<String> refused) {
+      ClusterKey key, RaftCluster cluster, Stuck stuck, Quorums quorums) {
     if (!cluster.getSpec().storage().replacesLostVolumes() || cluster.getSpec().paused()) {
       return Optional.of(
           Outcome.of(
@@ -166,7 +164,7 @@ public final class LostVolumeStep {
                   + "; if it is permanently lost, set spec.storage.lostVolumePolicy to Replace to"
                   + " restart the node with an empty volume"));
     }
-    Set<String> onlyThere = onlyThere(key, cluster, stuck.name(), quorums, refused);
+    Set<String> onlyThere = onlyThere(key, cluster, stuck.name(), quorums);
     if (!onlyThere.isEmpty()) {
       return Optional.of(
           Outcome.of(
@@ -190,10 +188,9 @@ public final class LostVolumeStep {
       RaftCluster cluster,
       Pod pod,
       List<PersistentVolumeClaim> claims,
-      Quorums quorums,
-      Set<String> refused) {
+      Quorums quorums) {
     String name = pod.getMetadata().getName();
-    boolean isRefused = refused.contains(name);
+    boolean isRefused = quorums.hasOldDisk(name);
     Optional<String> why =
         isRefused
             ? Optional.of("other nodes refuse its disk, which is an old copy")
@@ -213,22 +210,21 @@ public final class LostVolumeStep {
   }
 
   private static boolean isOf(PersistentVolumeClaim claim, String pod) {
-    return claim.getMetadata().getName().equals(Names.DATA_VOLUME + "-" + pod);
+    return claim.getMetadata().getName().equals(Names.claimName(pod));
   }
 
   /** Groups that may have something on this node that no majority has elsewhere. */
-  private Set<String> onlyThere(
-      ClusterKey key, RaftCluster cluster, String pod, Quorums quorums, Set<String> refused) {
+  private Set<String> onlyThere(ClusterKey key, RaftCluster cluster, String pod, Quorums quorums) {
     int nodeId = Names.ordinal(key.name(), pod) + 1;
     Set<String> groups = new TreeSet<>(tenants.withMemberOn(key, nodeId));
     groups.addAll(quorums.namingMemberOn(nodeId));
     groups.addAll(RetainedGroups.names(cluster));
-    groups.removeAll(quorums.without(refused).servedWithout(nodeId)); // these have old data
+    groups.removeAll(quorums.servedWithout(nodeId));
     return groups;
   }
 
   private void replace(ClusterKey key, RaftCluster cluster, Stuck stuck) {
-    String claimName = Names.DATA_VOLUME + "-" + stuck.name();
+    String claimName = Names.claimName(stuck.name());
     Optional<PersistentVolumeClaim> claim =
         client
             .persistentVolumeClaims()

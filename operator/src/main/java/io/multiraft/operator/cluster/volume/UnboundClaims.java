@@ -53,7 +53,7 @@ final class UnboundClaims {
               .formatted(name, claim.getSpec().getStorageClassName()));
       deleter.unchangedClaim(claim);
       pods.stream()
-          .filter(pod -> name.equals(Names.DATA_VOLUME + "-" + pod.getMetadata().getName()))
+          .filter(pod -> name.equals(Names.claimName(pod.getMetadata().getName())))
           .filter(pod -> pod.getSpec().getNodeName() == null)
           .forEach(
               pod ->

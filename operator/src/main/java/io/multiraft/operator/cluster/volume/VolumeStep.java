@@ -84,7 +84,7 @@ public final class VolumeStep {
     }
     Quantity asked = cluster.getSpec().storage().size();
     Quantity wanted = asked == null ? new Quantity("0") : asked; // volumes stay as they are
-    Set<String> names = settings.podNames().stream().map(VolumeStep::claimName).collect(toSet());
+    Set<String> names = settings.podNames().stream().map(Names::claimName).collect(toSet());
     List<PersistentVolumeClaim> own =
         cached.stream().filter(claim -> names.contains(claim.getMetadata().getName())).toList();
     unbound.replace(cluster, pods, own);
@@ -123,7 +123,7 @@ public final class VolumeStep {
             .flatMap(
                 pod ->
                     found.stream()
-                        .filter(one -> one.getMetadata().getName().equals(claimName(pod)))
+                        .filter(one -> one.getMetadata().getName().equals(Names.claimName(pod)))
                         .map(one -> claim(pod, one, wanted, pods)))
             .toList());
   }
@@ -141,10 +141,6 @@ public final class VolumeStep {
     return Optional.ofNullable(claim.getStatus())
         .map(status -> status.getCapacity())
         .map(amounts -> amounts.get("storage"));
-  }
-
-  private static String claimName(String pod) {
-    return Names.DATA_VOLUME + "-" + pod;
   }
 
   private Claim claim(String pod, PersistentVolumeClaim claim, Quantity wanted, List<Pod> pods) {

@@ -4,6 +4,7 @@ import io.multiraft.operator.admin.AddGroupRequest;
 import io.multiraft.operator.admin.AdminApi;
 import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.observe.ClusterKey;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +26,7 @@ public final class NodeCalls implements AutoCloseable {
   private final Consumer<GroupName> onAnswer;
   private final Map<Node, NodeQueue> queues = new HashMap<>();
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "node-calls");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("node-calls", true));
 
   /**
    * @param access where a pod's node answers, asked before each call

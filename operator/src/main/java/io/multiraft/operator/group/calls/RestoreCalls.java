@@ -8,6 +8,7 @@ import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeView;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -129,11 +130,7 @@ public final class RestoreCalls implements AutoCloseable {
             1,
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(), // at most one call for each group
-            task -> {
-              Thread thread = new Thread(task, "restore");
-              thread.setDaemon(true);
-              return thread;
-            });
+            new DefaultThreadFactory("restore", true));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }

@@ -46,11 +46,16 @@ public final class GroupIds {
    *
    * @param silentNodes nodes that have not said since this process began which ids they have seen;
    *     asked while there is no mark
+   * @param isMarked whether the cached RaftCluster has a mark: thousands of groups may wait for
+   *     silent nodes, and must not each ask the API server
    * @param highestOnNodes the highest id that any node has seen
    * @param highestInResources the highest id that any RaftGroup has; asked while there is no mark
    */
   public record Knowledge(
-      List<String> silentNodes, long highestOnNodes, LongSupplier highestInResources) {}
+      List<String> silentNodes,
+      boolean isMarked,
+      long highestOnNodes,
+      LongSupplier highestInResources) {}
 
   /** The answer. */
   public sealed interface Answer {
@@ -95,7 +100,7 @@ public final class GroupIds {
   public synchronized Answer next(ClusterKey cluster, String clusterUid, Knowledge knowledge) {
     Block block = blocks.get(cluster);
     if (block == null || !block.clusterUid.equals(clusterUid)) {
-      if (!knowledge.silentNodes().isEmpty() && !hasMark(cluster)) {
+      if (!knowledge.silentNodes().isEmpty() && !(knowledge.isMarked() && hasMark(cluster))) {
         return new Answer.SilentNodes(List.copyOf(knowledge.silentNodes()));
       }
       block = new Block(clusterUid);

@@ -144,11 +144,11 @@ record MembershipView(
             .filter(seen -> seen.isSynced() && seen.group().isEmpty())
             .filter(seen -> mayTake.test(seen.podName()))
             .toList();
-    boolean lastResort =
-        free.stream().allMatch(ObservedReplica::avoided)
+    boolean hasNoOther =
+        free.stream().allMatch(ObservedReplica::lastResort)
             && leader.members().stream().noneMatch(member -> health(member) == Health.FAILED);
     return free.stream()
-        .filter(seen -> lastResort || !seen.avoided())
+        .filter(seen -> hasNoOther || !seen.lastResort())
         .map(
             seen ->
                 new Spare(

@@ -9,14 +9,14 @@ import java.util.Optional;
  * What one node shows of one group id, and how far that can be trusted.
  *
  * @param identity empty while the node has never answered
- * @param avoided whether the node is drained, or its disk is nearly full
+ * @param lastResort whether the node is drained, or its disk is nearly full
  * @param group whatever is there under the id, whosever it is
  */
 public record ObservedReplica(
     String podName,
     NodeView.Contact contact,
     Optional<NodeView.Identity> identity,
-    boolean avoided,
+    boolean lastResort,
     Optional<GroupDocument> group) {
 
   /** Of every node that is followed. */

@@ -12,7 +12,7 @@ public final class Placement {
    * A node that could take a member.
    *
    * @param replicas how many members of other groups are planned on it already
-   * @param avoided it is drained or its disk is nearly full, so it is taken only where there are
+   * @param lastResort it is drained or its disk is nearly full, so it is taken only where there are
    *     too few others
    */
   public record Candidate(
@@ -20,7 +20,7 @@ public final class Placement {
       String incarnation,
       String address,
       int replicas,
-      boolean avoided,
+      boolean lastResort,
       Location location) {}
 
   /** A member of the plan; server ids count from 1 in the order of the list. */
@@ -65,7 +65,7 @@ public final class Placement {
       Candidate chosen =
           Collections.min(
               order,
-              Comparator.comparing(Candidate::avoided)
+              Comparator.comparing(Candidate::lastResort)
                   .thenComparing(one -> counts.around(one.location()), Arrays::compare));
       order.remove(chosen);
       counts.add(chosen.location());

@@ -5,13 +5,16 @@ import io.multiraft.operator.admin.MemberDocument;
 import io.multiraft.operator.observe.NodeSnapshot;
 import io.multiraft.operator.observe.NodeView;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Builds what nodes show, for tests: pod {@code demo-N} runs node N + 1. */
 public final class Nodes {
+  private final Set<String> oldDisks = new HashSet<>();
   private final Map<Integer, NodeView.Contact> contacts = new TreeMap<>();
   private final Map<Integer, Map<Integer, GroupDocument>> groups = new TreeMap<>();
 
@@ -28,6 +31,18 @@ public final class Nodes {
 
   public static String pod(int nodeId) {
     return "demo-" + (nodeId - 1);
+  }
+
+  Nodes oldDisk(int nodeId) {
+    oldDisks.add(pod(nodeId));
+    return this;
+  }
+
+  /** The node shows itself as the only voter and leader, whatever the others show. */
+  Nodes leadsAlone(int groupId, int nodeId) {
+    MemberDocument self = new MemberDocument(nodeId, nodeId, "i" + nodeId, pod(nodeId), false, 1);
+    show(groupId, nodeId, "RUNNING", "LEADER", nodeId, true, List.of(self));
+    return this;
   }
 
   public Nodes contact(int nodeId, NodeView.Contact contact) {
@@ -162,6 +177,7 @@ public final class Nodes {
                         entry.getKey(),
                         entry.getValue(),
                         groups.get(entry.getKey())))
-            .toList());
+            .toList(),
+        oldDisks);
   }
 }

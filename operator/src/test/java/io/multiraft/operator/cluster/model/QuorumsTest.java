@@ -59,6 +59,13 @@ class QuorumsTest {
   }
 
   @Test
+  void leaderOnAnOldDiskDoesNotTellWhoIsAMember() {
+    Nodes nodes = Nodes.of(4).group(1, 1, 2, 3).behind(1, 1).leadsAlone(1, 4);
+    assertThat(nodes.quorums().laggingOn("demo-0")).isEmpty();
+    assertThat(nodes.oldDisk(4).quorums().laggingOn("demo-0")).containsExactly("ns/g1");
+  }
+
+  @Test
   void groupsOfOneVoterAndGroupsWithoutQuorumForbidNothing() {
     Nodes nodes = Nodes.of(3).group(1, 1).group(2, 1, 2, 3).failed(2, 2).failed(2, 3);
     assertThat(nodes.quorums().lostWithout("demo-0")).isEmpty();

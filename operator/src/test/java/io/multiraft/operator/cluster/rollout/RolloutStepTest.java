@@ -28,6 +28,7 @@ import io.multiraft.operator.status.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** One node runs, by a template from before the last change of the spec. */
@@ -139,7 +140,7 @@ class RolloutStepTest {
         Finding.no(ConditionType.HEALTHY, Reason.TLS_SECRET_UNUSABLE, "given", "it does not exist");
     try (FakeApiServer api = new FakeApiServer((method, body) -> "{}")) {
       RolloutStep step = step(api);
-      Quorums quorums = new Quorums(List.of());
+      Quorums quorums = new Quorums(List.of(), Set.of());
       ObservedCluster inTrouble = observed(1, NOW, Optional.of(new Obstacle(missing)));
       assertThat(step.advance(KEY, cluster(), inTrouble, quorums, false).disruption()).isEmpty();
       assertThat(step.advance(KEY, cluster(), inTrouble, quorums, true).disruption())

@@ -145,7 +145,8 @@ class LostVolumeStepTest {
   private String whyDemo1IsKept(RaftCluster cluster, GroupDocument... onDemo0) throws Exception {
     Quorums quorums =
         new Quorums(
-            List.of(Views.synced(1, List.of(onDemo0)).snapshot(), Views.lost(2).snapshot()));
+            List.of(Views.synced(1, List.of(onDemo0)).snapshot(), Views.lost(2).snapshot()),
+            refused);
     try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(CLAIMS))) {
       LostVolumeStep.Outcome outcome =
           lookTwice(api, cluster, List.of("demo-0", "demo-1"), List.of(ending("demo-1")), quorums);
@@ -164,8 +165,8 @@ class LostVolumeStepTest {
     AtomicLong now = new AtomicLong();
     LostVolumeStep step =
         new LostVolumeStep(api.client(), new OneAlone(), new EventRecorder(api.client()), now::get);
-    step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, refused);
+    step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums);
     now.addAndGet(Duration.ofHours(1).toNanos());
-    return step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums, refused);
+    return step.replaceLost(DEMO, cluster, expected, pods, CLAIMS.getItems(), quorums);
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupIdsTest {
   private static final ClusterKey CLUSTER = new ClusterKey("default", "demo");
-  private static final Knowledge NOTHING = new Knowledge(List.of(), 0, () -> 0);
+  private static final Knowledge NOTHING = new Knowledge(List.of(), true, 0, () -> 0);
 
   /** The API server: a version that rises with each write. */
   private static final class Status implements GroupIds.Store {
@@ -27,9 +27,11 @@ class GroupIdsTest {
     long highWater;
     Runnable beforeRaise = () -> {};
     boolean loseAnswer;
+    int reads;
 
     @Override
     public Optional<Mark> read(ClusterKey cluster) {
+      reads++;
       return uid == null
           ? Optional.empty()
           : Optional.of(new Mark(uid, Long.toString(version), highWater));
@@ -71,19 +73,28 @@ class GroupIdsTest {
   @Test
   void givesNoIdBeforeAllNodesAnswered() {
     GroupIds ids = new GroupIds(new Status(), 10);
-    assertThat(ids.next(CLUSTER, "u1", new Knowledge(List.of("demo-2"), 0, () -> 0)))
+    assertThat(ids.next(CLUSTER, "u1", new Knowledge(List.of("demo-2"), true, 0, () -> 0)))
         .isEqualTo(new Answer.SilentNodes(List.of("demo-2")));
     assertThat(given(ids.next(CLUSTER, "u1", NOTHING))).isEqualTo(1);
-    assertThat(given(ids.next(CLUSTER, "u1", new Knowledge(List.of("demo-2"), 0, () -> 0))))
+    assertThat(given(ids.next(CLUSTER, "u1", new Knowledge(List.of("demo-2"), true, 0, () -> 0))))
         .as("once heard, a node may be silent")
         .isEqualTo(2);
+  }
+
+  @Test
+  void waitsForSilentNodesWithoutAskingTheApiServer() {
+    Status status = new Status();
+    Knowledge unmarked = new Knowledge(List.of("demo-2"), false, 0, () -> 0);
+    assertThat(new GroupIds(status, 10).next(CLUSTER, "u1", unmarked))
+        .isInstanceOf(Answer.SilentNodes.class);
+    assertThat(status.reads).isZero();
   }
 
   @Test
   void unreachableNodeDoesNotBlockIdsAfterARestart() {
     Status status = new Status();
     assertThat(given(new GroupIds(status, 10).next(CLUSTER, "u1", NOTHING))).isEqualTo(1);
-    Knowledge oneIsAway = new Knowledge(List.of("demo-2"), 0, () -> 0);
+    Knowledge oneIsAway = new Knowledge(List.of("demo-2"), true, 0, () -> 0);
     assertThat(given(new GroupIds(status, 10).next(CLUSTER, "u1", oneIsAway))).isEqualTo(11);
   }
 
@@ -94,9 +105,9 @@ class GroupIdsTest {
     assertThat(given(ids.next(CLUSTER, "u1", NOTHING))).isEqualTo(1);
     status.uid = "u2";
     status.highWater = 0;
-    assertThat(ids.next(CLUSTER, "u2", new Knowledge(List.of("demo-1"), 0, () -> 0)))
+    assertThat(ids.next(CLUSTER, "u2", new Knowledge(List.of("demo-1"), true, 0, () -> 0)))
         .isInstanceOf(Answer.SilentNodes.class);
-    assertThat(given(ids.next(CLUSTER, "u2", new Knowledge(List.of(), 30, () -> 41))))
+    assertThat(given(ids.next(CLUSTER, "u2", new Knowledge(List.of(), true, 30, () -> 41))))
         .isEqualTo(42);
     assertThat(status.highWater).isEqualTo(51);
   }
@@ -105,7 +116,7 @@ class GroupIdsTest {
   void skipsTheRestOfABlockWhenANodeRemembersMore() {
     GroupIds ids = new GroupIds(new Status(), 10);
     assertThat(given(ids.next(CLUSTER, "u1", NOTHING))).isEqualTo(1);
-    assertThat(given(ids.next(CLUSTER, "u1", new Knowledge(List.of(), 500, () -> 0))))
+    assertThat(given(ids.next(CLUSTER, "u1", new Knowledge(List.of(), true, 500, () -> 0))))
         .isEqualTo(501);
   }
 
@@ -161,7 +172,8 @@ class GroupIdsTest {
     RaftCluster late = new RaftCluster();
     assertThat(ids.hasGiven(CLUSTER, 20, late)).isTrue();
     assertThat(ids.hasGiven(CLUSTER, 21, late)).isFalse();
-    assertThat(given(ids.next(CLUSTER, "u1", new Knowledge(List.of(), 0, () -> 2_000_000_000))))
+    assertThat(
+            given(ids.next(CLUSTER, "u1", new Knowledge(List.of(), true, 0, () -> 2_000_000_000))))
         .isEqualTo(21);
     status.highWater = 0;
     assertThat(ids.hasGiven(CLUSTER, 21, late)).as("before the cluster was made again").isTrue();
