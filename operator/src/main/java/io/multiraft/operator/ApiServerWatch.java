@@ -3,6 +3,7 @@ package io.multiraft.operator;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,9 +46,9 @@ final class ApiServerWatch {
     }
   }
 
-  /** Returns when the API server has been silent for too long. */
-  void awaitSilence() throws InterruptedException {
-    while (awaitAnswer()) {
+  /** Returns when the API server has been silent for too long, or the condition holds. */
+  void awaitSilenceOr(BooleanSupplier condition) throws InterruptedException {
+    while (awaitAnswer() && !condition.getAsBoolean()) {
       Thread.sleep(interval.toMillis());
     }
   }

@@ -150,11 +150,16 @@ public final class Main implements Callable<Integer> {
     if (!apiServer.awaitAnswer()) {
       return 1;
     }
+    WatchedNamespaces namespaces = new WatchedNamespaces(client, namespaces());
+    Optional<Set<String>> watched = namespaces.allowed();
+    if (watched.isEmpty()) {
+      return 1;
+    }
     ObjectMapper json = new ObjectMapper();
     MultiraftOperator operator =
         new MultiraftOperator(
             client,
-            config(),
+            config(watched.get()),
             new AdminClient(
                 httpThreads(),
                 json,
@@ -179,9 +184,9 @@ public final class Main implements Callable<Integer> {
       operator.start();
       log.info(
           "Operator started: watching {}, serving probes and metrics on port {}",
-          watchNamespace.isBlank() ? "all namespaces" : watchNamespace,
+          watched.get().isEmpty() ? "all namespaces" : String.join(",", watched.get()),
           health.port());
-      apiServer.awaitSilence();
+      apiServer.awaitSilenceOr(namespaces::isOutdated);
       return 1;
     }
   }
@@ -193,10 +198,10 @@ public final class Main implements Callable<Integer> {
         .collect(Collectors.toSet());
   }
 
-  private OperatorConfig config() {
+  private OperatorConfig config(Set<String> namespaces) {
     return new OperatorConfig(
         nodeImage,
-        namespaces(),
+        namespaces,
         "dns".equalsIgnoreCase(nodeAddress)
             ? OperatorConfig.AddressKind.DNS
             : OperatorConfig.AddressKind.POD_IP,

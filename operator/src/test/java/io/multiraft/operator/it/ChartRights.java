@@ -47,15 +47,20 @@ final class ChartRights {
                 .build())
         .create();
     for (String one : watched) {
-      List<PolicyRule> rules =
-          new ArrayList<>(rules(admin, "_helpers.tpl", "{{- define \"multiraft.rules\" -}}"));
-      rules.addAll(rules(admin, "_helpers.tpl", "{{- define \"multiraft.secretRules\" -}}"));
-      if (one.equals(namespace)) {
-        rules.addAll(rules(admin, "rbac.yaml", "-leader-election\n"));
-      }
-      bind(admin, one, rules, account(namespace));
+      grantIn(admin, namespace, one);
     }
     return token(admin, namespace);
+  }
+
+  /** Lets the account of a namespace work in one namespace. */
+  static void grantIn(KubernetesClient admin, String namespace, String watched) throws IOException {
+    List<PolicyRule> rules =
+        new ArrayList<>(rules(admin, "_helpers.tpl", "{{- define \"multiraft.rules\" -}}"));
+    rules.addAll(rules(admin, "_helpers.tpl", "{{- define \"multiraft.secretRules\" -}}"));
+    if (watched.equals(namespace)) {
+      rules.addAll(rules(admin, "rbac.yaml", "-leader-election\n"));
+    }
+    bind(admin, watched, rules, account(namespace));
   }
 
   /** Another token of the same account; the API server tells calls with one from the others. */

@@ -3,6 +3,7 @@ package io.multiraft.operator.it;
 import static io.multiraft.operator.it.World.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,45 @@ class MainIT {
             .doesNotContainIgnoringCase("forbidden");
       }
     }
+  }
+
+  /** As after a watched namespace was deleted, and the operator's Role with it. */
+  @Test
+  void skipsANamespaceWithoutRightsUntilItHasThem() throws Exception {
+    try (World world = new World()) {
+      String other = ApiServer.newNamespace(world.client());
+      try (OperatorProcess operator = watching(world, world.namespace() + "," + other)) {
+        soon().failFast(() -> !operator.process().isAlive()).until(operator::isReady);
+        world.startCluster(3);
+        world.createGroup("team-a");
+        soon().until(() -> world.isReady("team-a"));
+        assertThat(operator.log())
+            .contains("in the namespaces [" + other + "]; nothing is managed");
+
+        ChartRights.grantIn(world.client(), world.namespace(), other);
+        assertThat(operator.process().waitFor(120, TimeUnit.SECONDS)).isTrue();
+        assertThat(operator.log()).contains("Got rights in namespace " + other);
+      }
+    }
+  }
+
+  @Test
+  void exitsWithoutRightsInAnyOfItsNamespaces() throws Exception {
+    try (World world = new World();
+        OperatorProcess operator = watching(world, "deleted")) {
+      assertThat(operator.process().waitFor(120, TimeUnit.SECONDS)).isTrue();
+      assertThat(operator.process().exitValue()).isEqualTo(1);
+      assertThat(operator.log().lines())
+          .as("it does not try all namespaces instead")
+          .last()
+          .asString()
+          .contains("No right to list RaftGroups in the namespaces [deleted]");
+    }
+  }
+
+  private OperatorProcess watching(World world, String namespaces) throws IOException {
+    String kubeConfig = ApiServer.get().kubeConfig(world.operatorToken());
+    return new OperatorProcess(directory, "operator", kubeConfig, "--watch-namespace", namespaces);
   }
 
   @Test
