@@ -154,7 +154,8 @@ final class WorkerPool implements Executor, AutoCloseable {
     public void run() {
       try {
         do {
-          available.acquire();
+          available.acquireUninterruptibly();
+          Thread.interrupted(); // left by a program's task; it would close the next one's files
           Runnable task = tasks.poll();
           if (task == END || task == null) { // null: taken back after close
             return;

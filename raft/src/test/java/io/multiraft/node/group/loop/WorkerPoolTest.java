@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -69,6 +70,17 @@ class WorkerPoolTest {
       pool.execute(done::release);
       await(done, 1);
       assertThat(fatal).isEmpty();
+    }
+  }
+
+  @Test
+  void interruptThatATaskLeavesReachesNoOther() throws Exception {
+    CompletableFuture<Boolean> isInterrupted = new CompletableFuture<>();
+    try (WorkerPool pool =
+        new WorkerPool("test", DAEMONS, 1, 0, STUCK_NANOS, isInterrupted::completeExceptionally)) {
+      pool.execute(() -> Thread.currentThread().interrupt());
+      pool.execute(() -> isInterrupted.complete(Thread.currentThread().isInterrupted()));
+      assertThat(isInterrupted.get(60, TimeUnit.SECONDS)).isFalse();
     }
   }
 
