@@ -335,7 +335,7 @@ public final class SnapshotCreator implements SnapshotCallback {
       failCallers(Reason.UNKNOWN_OUTCOME, "the state machine of %s is stuck".formatted(group));
       permit.release();
     }
-    return awaitingState;
+    return files.expire(nowNanos) || awaitingState;
   }
 
   @Override
@@ -392,6 +392,7 @@ public final class SnapshotCreator implements SnapshotCallback {
     long bytes = bytesSince;
     bytesSince = 0;
     long beganNanos = nanoTime();
+    scheduleExpiry.run();
     files.write(
         meta,
         snapshot,

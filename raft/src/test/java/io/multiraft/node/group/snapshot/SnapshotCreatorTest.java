@@ -967,6 +967,44 @@ class SnapshotCreatorTest {
   }
 
   @Test
+  void stateMachineThatIsStuckWritingReleasesItsPermits() {
+    List<Boolean> free = new ArrayList<>();
+    writing =
+        out -> {
+          for (int i = 0; i < 3; i++) { // slow, but not stuck
+            out.write(new byte[1 << 16]);
+            creator.expire(nowNanos += 2 * WorkerPools.STUCK_NANOS);
+          }
+          creator.expire(nowNanos += WorkerPools.STUCK_NANOS);
+          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+          creator.expire(++nowNanos);
+          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+        };
+    commit(3);
+    settle();
+    CompletableFuture<Long> done = request();
+    settle();
+    assertThat(free).containsExactly(false, false, true, true);
+    assertThat(done).as("late, and of use").isCompletedWithValue(3L);
+    assertThat(permits.tryAcquire() || writers.tryAcquire()).as("given back once").isFalse();
+  }
+
+  @Test
+  void stopReleasesThePermitsOfAStateMachineThatDoesNotReturn() {
+    List<Boolean> free = new ArrayList<>();
+    writing =
+        out -> {
+          creator.stop();
+          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+        };
+    commit(3);
+    settle();
+    request();
+    settle();
+    assertThat(free).containsExactly(true, true);
+  }
+
+  @Test
   void stuckStateMachineReleasesPermit() {
     commit(3);
     settle();
