@@ -75,10 +75,14 @@ public final class PartialSnapshot {
       SnapshotHeader header = reader.header();
       if (header.groupId() != name.groupId()
           || header.meta().index() != name.index()
-          || header.meta().term() != name.term()
-          || !header.uid().equals(uid)) {
+          || header.meta().term() != name.term()) {
         throw new SnapshotDamagedException(
             pendingFile.path(), 0, "the received snapshot is not the announced one");
+      }
+      if (!header.uid().equals(uid)) {
+        throw new SnapshotDamagedException(
+            "the leader's snapshot has uid %s, but this member has %s; all members need the same"
+                .formatted(header.uid(), uid));
       }
       reader.verify();
     } catch (IOException e) {

@@ -3,7 +3,7 @@ package io.multiraft.node.log.snapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A snapshot file is corrupt. */
+/** A snapshot file is corrupt, or not the expected one. */
 public final class SnapshotDamagedException extends IOException {
   private static final long serialVersionUID = 1;
 
@@ -14,5 +14,9 @@ public final class SnapshotDamagedException extends IOException {
    */
   public SnapshotDamagedException(Path file, long offset, String reason) {
     super("damaged snapshot: " + file + " at offset " + offset + ": " + reason);
+  }
+
+  SnapshotDamagedException(String message) {
+    super(message);
   }
 }

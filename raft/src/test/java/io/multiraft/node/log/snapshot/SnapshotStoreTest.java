@@ -186,7 +186,9 @@ class SnapshotStoreTest {
         sent.array()[500] ^= 1;
       }
       partial.append(0, sent);
-      assertThatThrownBy(partial::commit).isInstanceOf(SnapshotDamagedException.class);
+      assertThatThrownBy(partial::commit)
+          .isInstanceOf(SnapshotDamagedException.class)
+          .hasMessageContaining(kind == 1 ? "has uid uid, but this member has other" : "damaged");
       assertThat(files.list(DIRECTORY)).isEmpty();
     }
   }
