@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class GroupQuiescence {
   /** Another member and its node. */
-  private record Peer(int serverId, PeerLiveness node) {}
+  private record Peer(int serverId, String endpoint, PeerLiveness node) {}
 
   /**
    * Distributes the groups of a failed leader over the other nodes; 2^32 divided by the golden
@@ -205,17 +205,18 @@ public final class GroupQuiescence {
     for (ServerConfig server : config.servers()) {
       Optional<NodeRef> ref = NodeRef.fromAux(server.aux());
       if (server.serverId() != selfServerId && ref.isPresent()) {
-        after.add(new Peer(server.serverId(), nodes.retain(ref.get(), server.endpoint())));
+        String endpoint = server.endpoint();
+        after.add(new Peer(server.serverId(), endpoint, nodes.retain(ref.get(), endpoint)));
       }
     }
     peers = List.copyOf(after);
-    before.forEach(other -> nodes.release(other.node));
+    before.forEach(other -> nodes.release(other.node, other.endpoint));
     trackedConfig = config;
   }
 
   public void stop() {
     wake();
-    peers.forEach(other -> nodes.release(other.node));
+    peers.forEach(other -> nodes.release(other.node, other.endpoint));
     peers = List.of();
   }
 }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -101,8 +102,8 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
   }
 
   /** Unregisters a group. */
-  void release(PeerLiveness node) {
-    nodes.computeIfPresent(node.ref(), (ref, known) -> node.release() ? null : known);
+  void release(PeerLiveness node, String endpoint) {
+    nodes.computeIfPresent(node.ref(), (ref, known) -> node.release(endpoint) ? null : known);
   }
 
   /** Nodes refused because their disk was rolled back. */
@@ -142,7 +143,7 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
       node.resetTimeouts(now);
     }
     if (isWell) {
-      sendHeartbeat(node);
+      node.heartbeatEndpoints().forEach(endpoint -> sendHeartbeat(node, endpoint));
     }
     if (!config.leaseReads() && peers.isRefused(node.endpoint())) { // a firewall may refuse, too
       node.onClosedPort(
@@ -157,14 +158,16 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
     }
   }
 
-  private void sendHeartbeat(PeerLiveness node) {
+  private void sendHeartbeat(PeerLiveness node, String endpoint) {
     PeerLiveness.Digest led = node.led();
     NodeHeartbeat heartbeat =
         new NodeHeartbeat(bootNumber, led.sum(), led.groups(), durableLogOffset.getAsLong());
     send(
         node,
+        endpoint,
         heartbeat.toFrame(self.nodeId(), node.ref().nodeId()),
         answer -> {
+          node.respondedAt(endpoint);
           if (node.onResponse(NodeHeartbeat.bootNumber(answer), now())) {
             restarted(node);
           }
@@ -172,9 +175,9 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
   }
 
   private void send(
-      PeerLiveness node, RequestFrame request, java.util.function.Consumer<ResponseFrame> then) {
+      PeerLiveness node, String endpoint, RequestFrame request, Consumer<ResponseFrame> then) {
     peers.send(
-        node.endpoint(),
+        endpoint,
         Optional.of(node.ref()),
         0,
         request,
@@ -280,6 +283,7 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
   private void ask(PeerLiveness node, GroupEventLoop of, List<Resting> resting) {
     send(
         node,
+        node.endpoint(),
         QuiescenceCheck.question(self.nodeId(), node.ref().nodeId(), resting),
         answer -> {
           List<Integer> notLed = QuiescenceCheck.notLed(answer);

@@ -1,6 +1,9 @@
 package io.multiraft.node.group.quiesce;
 
 import io.multiraft.node.raft.NodeRef;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /**
  * Liveness of another node, shared by all groups that have members on both. Thread-safe; called
@@ -21,8 +24,13 @@ public final class PeerLiveness {
   }
 
   private final NodeRef ref;
+
+  /** The number of groups that name each endpoint. Some may name a wrong one. */
+  private final Map<String, Integer> groups = new LinkedHashMap<>();
+
+  /** The one that has responded last, if any has. */
   private String endpoint;
-  private int groups;
+
   private long heardNanos;
   private long heardBoot;
   private long answeredNanos;
@@ -48,15 +56,30 @@ public final class PeerLiveness {
     return endpoint;
   }
 
+  /** Where heartbeats go: to all endpoints while the node does not respond. */
+  synchronized List<String> heartbeatEndpoints() {
+    return isResponding ? List.of(endpoint) : List.copyOf(groups.keySet());
+  }
+
+  /** Records the endpoint at which the node has responded. */
+  synchronized void respondedAt(String where) {
+    if (groups.containsKey(where)) {
+      endpoint = where;
+    }
+  }
+
   /** Adds a group with a member on the node. */
   synchronized void retain(String where) {
-    endpoint = where;
-    groups++;
+    groups.merge(where, 1, Integer::sum);
   }
 
   /** Removes a group; returns whether none is left. */
-  synchronized boolean release() {
-    return --groups == 0;
+  synchronized boolean release(String where) {
+    groups.computeIfPresent(where, (same, count) -> count == 1 ? null : count - 1);
+    if (!groups.isEmpty() && !groups.containsKey(endpoint)) {
+      endpoint = groups.keySet().iterator().next();
+    }
+    return groups.isEmpty();
   }
 
   /** Records a heartbeat of the node. */

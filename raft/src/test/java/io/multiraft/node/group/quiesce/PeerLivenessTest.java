@@ -78,6 +78,26 @@ class PeerLivenessTest {
   }
 
   @Test
+  void triesAllEndpointsUntilOneResponds() {
+    node.retain("host:2");
+    node.retain("other:2");
+    node.retain("other:2");
+    assertThat(node.heartbeatEndpoints()).containsExactly("host:2");
+    node.checkResponses(since(HOUR));
+    assertThat(node.heartbeatEndpoints()).containsExactly("host:2", "other:2");
+    node.respondedAt("other:2");
+    node.onResponse(5, HOUR);
+    assertThat(node.release("other:2")).isFalse();
+    assertThat(node.heartbeatEndpoints()).containsExactly("other:2");
+    assertThat(node.release("other:2")).isFalse();
+    node.respondedAt("other:2");
+    assertThat(node.heartbeatEndpoints())
+        .as("no group names it any more")
+        .containsExactly("host:2");
+    assertThat(node.release("host:2")).isTrue();
+  }
+
+  @Test
   void restartsTimeoutsAfterOwnPause() {
     node.onHeartbeat(5, SECOND);
     node.onResponse(5, SECOND);
