@@ -5,6 +5,7 @@ import io.multiraft.node.MembershipException;
 import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.GroupSpec;
+import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.MembershipChange.AddLearner;
 import io.multiraft.node.raft.MembershipChange.Demote;
@@ -268,12 +269,24 @@ final class Members {
 
     private void mustBeCommitted(long index) {
       Violation.require(
-          group.config().logIndex() >= index,
+          group.configAt(index).filter(this::hasChange).isPresent(),
           "%s of group %s is said to be done at %s, but committed is %s",
           change,
           group.id(),
           index,
           group.config().servers());
+    }
+
+    private boolean hasChange(ClusterConfig config) {
+      Optional<ServerConfig> server = config.server(change.serverId());
+      if (change instanceof SetPriority set) {
+        return server.filter(one -> one.priority() == set.priority()).isPresent();
+      } else if (change instanceof Promote) {
+        return server.filter(ServerConfig::isVoter).isPresent();
+      } else if (change instanceof AddLearner || change instanceof Demote) {
+        return server.filter(one -> !one.isVoter()).isPresent();
+      }
+      return server.isEmpty();
     }
 
     private void changed(long index) {

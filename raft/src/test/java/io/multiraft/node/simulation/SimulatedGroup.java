@@ -9,6 +9,7 @@ import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.RaftCore;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class SimulatedGroup {
   private final Set<Long> acknowledged = new HashSet<>();
   private final Set<Long> surelyFailed = new HashSet<>();
   private final Set<Integer> spoiled = new HashSet<>();
+  private final Map<Long, ClusterConfig> configs = new HashMap<>();
   private ClusterConfig config;
   private boolean changed;
   private int lastServerId;
@@ -100,6 +102,12 @@ final class SimulatedGroup {
   /** A configuration was committed. */
   void committed(ClusterConfig next) {
     config = next;
+    configs.put(next.logIndex(), next);
+  }
+
+  /** The configuration that was committed at this index, unless it is the first. */
+  Optional<ClusterConfig> configAt(long index) {
+    return Optional.ofNullable(configs.get(index));
   }
 
   /** A member's state is not what its log says any more. */

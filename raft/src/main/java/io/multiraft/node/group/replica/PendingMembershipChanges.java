@@ -62,9 +62,9 @@ final class PendingMembershipChanges {
   private boolean isOver(Waiting call, long nowNanos, boolean settled) {
     long index = call.started().index();
     if (settled && core.commitIndex() >= index) {
-      // The entry may already be compacted: then the configuration's own index decides.
-      boolean kept = log.term(index) == call.started().term() || core.config().logIndex() == index;
-      if (kept) {
+      // The entry may already be compacted, but only a later term can have replaced it.
+      long term = call.started().term();
+      if (log.term(index) == term || core.term() == term) {
         call.done().complete(index);
       } else if (log.firstIndex() <= index) {
         fail(call, Reason.NOT_LEADER, "leadership was lost before the change was committed");

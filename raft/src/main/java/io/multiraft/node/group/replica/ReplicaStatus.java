@@ -289,7 +289,8 @@ final class ReplicaStatus {
     return new MemberProgress(
         peer.serverId(),
         !silent && isNodeResponding.test(peer.serverId()),
-        committed - peer.matchIndex() <= raftConfig.limits().maxPromotionLagEntries(),
+        peer.matchIndex() > 0
+            && committed - peer.matchIndex() <= raftConfig.limits().maxPromotionLagEntries(),
         peer.matchIndex());
   }
 

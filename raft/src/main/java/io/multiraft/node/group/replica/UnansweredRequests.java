@@ -16,12 +16,16 @@ import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Requests of other members that have no response yet, by correlation number. Used on the group's
  * event loop.
  */
 final class UnansweredRequests {
+  private static final Logger LOG = LoggerFactory.getLogger(UnansweredRequests.class);
+
   private record Pending(RequestFrame request, Responder responder) {}
 
   /** The last request, unless it is answered; mostly there is no other. */
@@ -42,6 +46,9 @@ final class UnansweredRequests {
 
   private RaftCaller admitted;
   private int admittedServerId;
+
+  /** Of the last impostor, which is logged once. */
+  private int ignoredServerId;
 
   /**
    * @param appliedIndex index of the last applied entry, for NuRaft leaders that wait for it
@@ -68,6 +75,13 @@ final class UnansweredRequests {
       return true;
     }
     if (isImpostor(request, caller, config)) {
+      if (ignoredServerId != request.sourceId()) {
+        ignoredServerId = request.sourceId();
+        LOG.warn(
+            "Ignoring server {} of group {}: the configuration has it on another node or disk",
+            request.sourceId(),
+            request.groupId());
+      }
       responder.drop();
       return false;
     }

@@ -93,6 +93,7 @@ final class MembershipChanges {
     long committed = state.commitIndex();
     RaftConfig config = state.config();
     if (!replication.isLive(serverId)
+        || !replication.hasAnswered(serverId) // a new member counts as live before that
         || match < state.log().firstIndex() - 1
         || committed - match > config.limits().maxPromotionLagEntries()) {
       return false;

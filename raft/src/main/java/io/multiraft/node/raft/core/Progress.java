@@ -96,6 +96,10 @@ final class Progress {
     return heardNanos;
   }
 
+  boolean hasAnswered() {
+    return ackedCorrelation != Long.MIN_VALUE;
+  }
+
   /** Returns the highest correlation that the follower answered in the leader's term. */
   long ackedCorrelation() {
     return ackedCorrelation;

@@ -386,6 +386,11 @@ final class Replication {
         || (peer(serverId) != null && Appends.isLive(state, peer(serverId)));
   }
 
+  /** Whether this follower has answered in the leader's term. */
+  boolean hasAnswered(int serverId) {
+    return peer(serverId) != null && peer(serverId).hasAnswered();
+  }
+
   /** Returns the index up to which this member's durable log is known to equal the leader's. */
   long matchIndex(int serverId) {
     return serverId == state.selfServerId()

@@ -159,6 +159,17 @@ class MembershipTranscriptTest {
     s.expect("1 asked for Promote 3: NotCaughtUp[entriesBehind=0]\n");
   }
 
+  @Test
+  void rejectsPromotionOfALearnerThatHasNeverAnswered() {
+    Scenario s = Scenario.of(1);
+    s.elect(1);
+    s.join(2);
+    s.isolate(2);
+    s.change(1, learner(2));
+    s.deliverAll();
+    assertThat(s.change(1, new Promote(2))).isInstanceOf(MembershipResult.NotCaughtUp.class);
+  }
+
   /** Under load no member ever has what the leader has just taken. */
   @Test
   void promotesLearnerWithAllCommittedEntries() {
