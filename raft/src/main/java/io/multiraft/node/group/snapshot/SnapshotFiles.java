@@ -123,6 +123,7 @@ final class SnapshotFiles {
         requireRunning();
         snapshot.writeTo(out);
         out.flush();
+        requireRunning(); // the state machine may have swallowed the exception
       } finally {
         writing.steps.incrementAndGet();
       }

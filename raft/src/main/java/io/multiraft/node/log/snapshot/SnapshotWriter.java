@@ -23,6 +23,9 @@ public final class SnapshotWriter extends OutputStream {
   private long dataBytes;
   private boolean finished;
 
+  /** Thrown again by every later call: a {@link java.io.PrintWriter} swallows it. */
+  private IOException failure;
+
   SnapshotWriter(
       SnapshotStore store,
       SnapshotName name,
@@ -46,6 +49,7 @@ public final class SnapshotWriter extends OutputStream {
   @Override
   public void write(byte[] from, int offset, int length) throws IOException {
     Objects.checkFromIndexSize(offset, length, from.length);
+    requireNoFailure();
     int done = 0;
     while (done < length) {
       if (!chunk.hasRemaining()) {
@@ -71,6 +75,7 @@ public final class SnapshotWriter extends OutputStream {
     if (finished) {
       throw new IllegalStateException("this snapshot is already committed or closed");
     }
+    requireNoFailure();
     if (chunk.position() > SnapshotChunk.HEADER_BYTES) {
       writeChunk();
     }
@@ -106,7 +111,18 @@ public final class SnapshotWriter extends OutputStream {
 
   private void put(ByteBuffer bytes) throws IOException {
     int count = bytes.remaining();
-    pendingFile.write(bytes, position);
+    try {
+      pendingFile.write(bytes, position);
+    } catch (IOException e) {
+      failure = e;
+      throw e;
+    }
     position += count;
+  }
+
+  private void requireNoFailure() throws IOException {
+    if (failure != null) {
+      throw failure;
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.multiraft.node.group.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.CommittedEntry;
@@ -27,6 +28,7 @@ import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
@@ -1002,6 +1004,23 @@ class SnapshotCreatorTest {
     request();
     settle();
     assertThat(free).containsExactly(true, true);
+  }
+
+  /** The next start would take the file for the whole state. */
+  @Test
+  void keepsNoPartOfASnapshotWhoseStateMachineSwallowsTheStop() throws IOException {
+    writing =
+        out -> {
+          PrintStream swallowing = new PrintStream(out, false, UTF_8);
+          swallowing.writeBytes(new byte[1 << 16]);
+          creator.stop();
+          swallowing.writeBytes(new byte[1 << 16]);
+        };
+    commit(3);
+    settle();
+    request();
+    settle();
+    assertThat(files.list(Path.of("/data/snapshots"))).isEmpty();
   }
 
   @Test

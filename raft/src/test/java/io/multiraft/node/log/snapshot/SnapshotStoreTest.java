@@ -1,5 +1,6 @@
 package io.multiraft.node.log.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -10,6 +11,7 @@ import io.multiraft.node.log.file.NioFileLayer;
 import io.multiraft.node.log.file.NoSpaceException;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +53,21 @@ class SnapshotStoreTest {
 
       files.failSyncs(null);
       assertThatThrownBy(writer::commit).isInstanceOf(IOException.class);
+    }
+    assertThat(files.list(DIRECTORY)).isEmpty();
+  }
+
+  @Test
+  void neverKeepsASnapshotWhoseWriterHasSwallowedAFailure() throws Exception {
+    SimulatedFiles files = new SimulatedFiles();
+    SnapshotStore store = SnapshotStore.open(files, DIRECTORY.getParent(), 1 << 20);
+    try (SnapshotWriter writer = store.write(1, "uid", Workload.snapshot(10, 2))) {
+      PrintStream out = new PrintStream(writer, false, UTF_8);
+      files.usableBytes(0);
+      out.writeBytes(new byte[2 << 20]);
+      files.usableBytes(1L << 30);
+      out.writeBytes(new byte[100]);
+      assertThatThrownBy(writer::commit).hasMessageContaining("not enough disk space");
     }
     assertThat(files.list(DIRECTORY)).isEmpty();
   }
