@@ -80,6 +80,7 @@ final class Recovery {
     Segment last = valid.get(valid.size() - 1);
     try (BlockReader lastReader = new BlockReader(files, last)) {
       LogTail end = LogTail.find(lastReader);
+      requireEndOfLastStart(last, end.validOffset());
       for (int i = 0; i + 1 < valid.size(); i++) {
         replaySegment(found, valid.get(i), valid.get(i + 1));
       }
@@ -101,6 +102,17 @@ final class Recovery {
     recordFailures();
     deletePurged();
     return endOffset;
+  }
+
+  /** What a start has recovered was synced, so a shorter log is not a torn write. */
+  private void requireEndOfLastStart(Segment last, long endOffset) {
+    if (!owner.boots().isEmpty() && endOffset < owner.boots().get(0).logOffset()) {
+      throw new LogDamagedException(
+          last.file(),
+          last.filePosition(endOffset),
+          "the log is shorter than at the last start: restore the newest segment, or start with an"
+              + " empty directory, as a new incarnation");
+    }
   }
 
   /** Replays a segment up to the base of the next one, or to its end if the next one is missing. */

@@ -362,6 +362,25 @@ class DamageTest {
    * Writes a log with one entry in each batch and sync, first all entries of group 1, then of group
    * 2 and so on, and cuts the power after the last one.
    */
+  @Test
+  void refusesALogThatIsShorterThanAtTheLastStart() throws Exception {
+    SimulatedFiles files = written();
+    start(files);
+    List<Path> segments = segments(files);
+    for (Path newest : segments.subList(segments.size() - 2, segments.size())) {
+      files.delete(newest);
+    }
+    assertThatThrownBy(() -> start(files))
+        .isInstanceOf(LogDamagedException.class)
+        .hasMessageContaining("shorter than at the last start");
+  }
+
+  private static void start(SimulatedFiles files) throws Exception {
+    try (NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1)) {
+      NodeLog.open(files, DIRECTORY, config(identity), new SteppedDriver(), e -> {}).close();
+    }
+  }
+
   private SimulatedFiles written() throws Exception {
     SimulatedFiles files = new SimulatedFiles();
     NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1);

@@ -3,6 +3,7 @@ package io.multiraft.node.log.file;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -158,10 +159,10 @@ public final class NioFileLayer implements FileLayer {
   }
 
   private static OpenFile open(Path file, OpenOption... options) throws IOException {
-    return new NioFile(FileChannel.open(file, options));
+    return new NioFile(file, FileChannel.open(file, options));
   }
 
-  private record NioFile(FileChannel channel) implements OpenFile {
+  private record NioFile(Path path, FileChannel channel) implements OpenFile {
     @Override
     public long size() throws IOException {
       return channel.size();
@@ -169,7 +170,14 @@ public final class NioFileLayer implements FileLayer {
 
     @Override
     public int read(ByteBuffer into, long position) throws IOException {
-      return channel.read(into, position);
+      try {
+        return channel.read(into, position);
+      } catch (ClosedChannelException e) {
+        throw e;
+      } catch (IOException e) { // the JDK says no more than "Input/output error"
+        throw new IOException(
+            "cannot read %s at offset %d: %s".formatted(path, position, e.getMessage()), e);
+      }
     }
 
     @Override

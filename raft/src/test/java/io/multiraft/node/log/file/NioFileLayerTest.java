@@ -2,7 +2,9 @@ package io.multiraft.node.log.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,5 +60,13 @@ class NioFileLayerTest {
     assertThat(files.exists(loop)).isTrue();
     assertThat(files.exists(directory.resolve("missing/identity"))).isFalse();
     assertThatIOException().isThrownBy(() -> files.exists(loop.resolve("identity")));
+  }
+
+  @Test
+  void failedReadNamesFileAndOffset() throws Exception {
+    try (FileLayer.OpenFile notAFile = new NioFileLayer().openForRead(directory)) {
+      assertThatThrownBy(() -> notAFile.read(ByteBuffer.allocate(1), 7))
+          .hasMessageStartingWith("cannot read " + directory + " at offset 7: ");
+    }
   }
 }
