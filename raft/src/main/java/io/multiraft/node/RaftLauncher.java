@@ -216,8 +216,9 @@ public final class RaftLauncher implements AutoCloseable {
     if (additions.putIfAbsent(groupId, addition) != null) {
       return runsAlready(groupId);
     }
+    boolean existed = node.groups().status(groupId).isPresent();
     // A member that was removed through the admin API has left its factory behind.
-    if (factories.isRegistered(groupId) && node.groups().status(groupId).isPresent()) {
+    if (factories.isRegistered(groupId) && existed) {
       additions.remove(groupId);
       addition.result().cancel(false); // a removal may wait for it
       return runsAlready(groupId);
@@ -236,7 +237,9 @@ public final class RaftLauncher implements AutoCloseable {
                 additions.remove(groupId);
                 addition.result().complete(server);
               } else {
-                factories.unregister(groupId);
+                if (existed || node.groups().byId(groupId).isEmpty()) {
+                  factories.unregister(groupId); // else the admin API has created a group with it
+                }
                 additions.remove(groupId); // first, since the caller may try again at once
                 addition.result().completeExceptionally(failure);
               }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.group.StateMachineFactory;
+import io.multiraft.node.raft.ServerConfig;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -291,7 +293,9 @@ class RaftLauncherTest {
   /** Is new, and forgets what it gets. */
   private static final class EmptyStorage implements LogStorage {
     private final CompletableFuture<Void> opened;
+    private final CompletableFuture<Void> opening = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile Runnable onClose = () -> {};
 
     EmptyStorage(CompletableFuture<Void> opened) {
       this.opened = opened;
@@ -299,6 +303,7 @@ class RaftLauncherTest {
 
     @Override
     public Optional<Contents> open() {
+      opening.complete(null);
       opened.join();
       return Optional.empty();
     }
@@ -308,8 +313,60 @@ class RaftLauncherTest {
 
     @Override
     public void close() {
+      onClose.run();
       closed.complete(null);
     }
+  }
+
+  @Test
+  void failedAdditionLeavesTheStorageOfAGroupThatWasCreatedMeanwhile() throws Exception {
+    start(config -> config);
+    nodes.stop(2);
+    RaftLauncher first = nodes.get(1);
+    EmptyStorage storage = new EmptyStorage(CompletableFuture.completedFuture(null));
+    CompletableFuture<RaftServer> added =
+        first.addGroup(
+            1,
+            id -> new CounterMachine(),
+            nodes.members(),
+            GroupOptions.of(1).withLogStorage(storage));
+    get(storage.opening);
+    List<ServerConfig> alone = List.of(nodes.members().get(0).on(first.self()).toServerConfig());
+    GroupSpec spec =
+        new GroupSpec(1, "other", "other", "default", "Retain", GroupSpec.Mode.BOOTSTRAP, 0, alone);
+    get(first.groups().add(List.of(spec)));
+    nodes.start(2);
+    assertRefused(added, Refusal.OTHER_UID);
+    assertThat(storage.closed).isNotDone();
+    get(first.getServer(1).orElseThrow().append(new byte[1]));
+    assertRefused(
+        first.addGroup(1, id -> new CounterMachine(), nodes.members(), GroupOptions.of(1)),
+        Refusal.RUNS_ALREADY);
+  }
+
+  /** The program may delete the storage's files next. */
+  @Test
+  void removalEndsAfterTheStorageIsClosed() throws Exception {
+    start(config -> config);
+    RaftLauncher first = nodes.get(1);
+    List<RaftMember> alone = nodes.members().subList(0, 1);
+    EmptyStorage storage = new EmptyStorage(CompletableFuture.completedFuture(null));
+    StateMachineFactory machines = id -> new CounterMachine();
+    get(first.addGroup(1, machines, alone, GroupOptions.of(1).withLogStorage(storage)));
+    get(first.addGroup(2, machines, alone, GroupOptions.of(2)));
+    CompletableFuture<Void> closing = new CompletableFuture<>();
+    CompletableFuture<Void> mayClose = new CompletableFuture<>();
+    storage.onClose =
+        () -> {
+          closing.complete(null);
+          mayClose.join();
+        };
+    CompletableFuture<Void> removed = first.removeGroup(1);
+    get(closing);
+    get(first.removeGroup(2)); // began later
+    assertThat(removed).isNotDone();
+    mayClose.complete(null);
+    get(removed);
   }
 
   @Test

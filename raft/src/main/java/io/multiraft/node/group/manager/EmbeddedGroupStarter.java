@@ -58,12 +58,23 @@ final class EmbeddedGroupStarter {
         .thenCompose(opened -> resumeOrCreate(groupId, uid, newGroup))
         .<RaftServer>thenApply(
             started -> Optional.ofNullable(registry.running(groupId)).orElseThrow().server())
-        .whenComplete(
-            (server, failure) -> {
-              if (failure != null) {
-                customLogs.release(groupId);
-              }
-            });
+        .exceptionallyCompose(
+            failure ->
+                releaseUnusedLog(groupId)
+                    .thenCompose(released -> CompletableFuture.failedFuture(failure)));
+  }
+
+  /** The admin API may have created the group meanwhile, which then runs on this storage. */
+  private CompletableFuture<Void> releaseUnusedLog(int groupId) {
+    synchronized (registry) {
+      CompletableFuture<Void> change = registry.changeInProgress(groupId);
+      if (change != null) {
+        return change.exceptionally(failed -> null).thenCompose(over -> releaseUnusedLog(groupId));
+      }
+      return registry.running(groupId) == null
+          ? customLogs.release(groupId)
+          : CompletableFuture.completedFuture(null);
+    }
   }
 
   /** Opening the storage may block, so it uses a thread of its own. */

@@ -154,11 +154,13 @@ final class ReplicaRemover {
     batch.onDurable(
         () -> {
           LOG.info("Removed group {} (uid {})", groupId, uid);
+          CompletableFuture<Void> closed = CompletableFuture.completedFuture(null);
           if (group != null) {
             group.lifecycle().closeLog(); // its loop has handled all earlier batches
-            customLogs.release(groupId);
+            closed = customLogs.release(groupId);
           }
-          context.pools().longTasks().execute(() -> deleteSnapshots(groupId, buried));
+          closed.thenRun(
+              () -> context.pools().longTasks().execute(() -> deleteSnapshots(groupId, buried)));
         });
     log.submit(batch);
     return buried;

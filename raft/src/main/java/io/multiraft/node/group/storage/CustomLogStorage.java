@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
@@ -238,6 +239,10 @@ public final class CustomLogStorage implements MemberLog {
   @Override
   public void close() {
     writer.close();
+  }
+
+  CompletableFuture<Void> whenClosed() {
+    return writer.whenClosed();
   }
 
   void awaitClosed(long nanos) {

@@ -6,7 +6,9 @@ import io.multiraft.node.log.record.LifecycleRecord.GroupCreated;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Custom log storages by group. The group's creation record notes whether it has one: the group
@@ -14,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class CustomLogStorages {
   private static final String MARK = "+OWN_LOG";
+  private static final int CLOSE_TIMEOUT_SECONDS = 10;
 
   private final Map<Integer, CustomLogStorage> byGroup = new ConcurrentHashMap<>();
 
@@ -40,12 +43,14 @@ public final class CustomLogStorages {
     return Optional.ofNullable(byGroup.get(groupId));
   }
 
-  /** Closes a log that is no longer used. */
-  public void release(int groupId) {
+  /** Closes a log that is no longer used; completes when it is closed, or hangs. */
+  public CompletableFuture<Void> release(int groupId) {
     CustomLogStorage log = byGroup.remove(groupId);
-    if (log != null) {
-      log.close();
+    if (log == null) {
+      return CompletableFuture.completedFuture(null);
     }
+    log.close();
+    return log.whenClosed().completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   /** Whether the registered storage fits the group's creation record. */

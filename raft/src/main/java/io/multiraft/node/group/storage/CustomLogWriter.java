@@ -4,6 +4,7 @@ import io.multiraft.node.LogStorage;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +23,7 @@ final class CustomLogWriter {
   private LogStorage.Batch waiting;
   private List<Runnable> waitingDurable = new ArrayList<>();
   private boolean failed;
+  private final CompletableFuture<Void> storageClosed = new CompletableFuture<>();
   private boolean closed;
   private volatile Consumer<Throwable> listener = failure -> {};
   private volatile long writeStartNanos;
@@ -115,8 +117,20 @@ final class CustomLogWriter {
       }
       closed = true;
     }
-    thread.execute(storage::close);
+    thread.execute(
+        () -> {
+          try {
+            storage.close();
+          } finally {
+            storageClosed.complete(null);
+          }
+        });
     thread.shutdown();
+  }
+
+  /** Completes when the storage is closed. */
+  CompletableFuture<Void> whenClosed() {
+    return storageClosed.copy();
   }
 
   /** Waits until the storage is closed, up to a timeout. */
