@@ -36,7 +36,7 @@ public record ResultCode(int value) {
   /** The received data is damaged; the sender should create it again. */
   public static final ResultCode DAMAGED = new ResultCode(-104);
 
-  /** The client's certificate is for another group. */
+  /** The client's certificate is for another group, or a member ignores another's request. */
   public static final ResultCode FORBIDDEN = new ResultCode(-105);
 
   private static final Map<Integer, String> NAMES =

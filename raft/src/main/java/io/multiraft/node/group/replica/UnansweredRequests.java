@@ -82,7 +82,7 @@ final class UnansweredRequests {
             request.sourceId(),
             request.groupId());
       }
-      responder.drop();
+      responder.ignore(request);
       return false;
     }
     admitted = caller;
@@ -91,7 +91,7 @@ final class UnansweredRequests {
     return true;
   }
 
-  /** Registers a request and returns its message; empty if it was malformed and dropped. */
+  /** Registers a request and returns its message; empty if it was malformed and ignored. */
   Optional<RaftMessage.Request> register(RequestFrame request, Responder responder) {
     long correlation = lastCorrelation + 1;
     Optional<RaftMessage.Request> message;
@@ -104,7 +104,7 @@ final class UnansweredRequests {
       message = Optional.empty();
     }
     if (message.isEmpty()) {
-      responder.drop(); // as NuRaft does with unknown requests
+      responder.ignore(request);
     } else {
       add(request, responder);
     }
@@ -169,7 +169,7 @@ final class UnansweredRequests {
 
   private void answer(RaftMessage.Response response, RequestFrame request, Responder responder) {
     if (response instanceof RaftMessage.NoAnswer) {
-      responder.drop();
+      responder.ignore(request);
       return;
     }
     ResponseFrame frame = MessageFrames.toFrame(request, serverId, response);

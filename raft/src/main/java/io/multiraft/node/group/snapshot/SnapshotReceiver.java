@@ -89,7 +89,7 @@ public final class SnapshotReceiver {
   public void receive(RequestFrame request, Responder responder) {
     Optional<SnapshotSyncRequest> piece = piece(request);
     if (piece.isEmpty()) {
-      responder.drop();
+      responder.ignore(request);
       return;
     }
     // An offer that waits for a hung disk holds one of the leader's few permits. Chunks do wait,
@@ -143,7 +143,7 @@ public final class SnapshotReceiver {
       case ALREADY_HAVE ->
           responder.respond(answer(request, false, nextIndex()).withContext(FINISHED));
       case STALE_TERM -> responder.respond(answer(request, false, nextIndex()));
-      case NO_ANSWER -> responder.drop();
+      case NO_ANSWER -> responder.ignore(request);
     }
   }
 

@@ -68,14 +68,17 @@ class UnansweredRequestsTest {
   }
 
   @Test
-  void dropsRequestFromWrongNode() {
+  void refusesRequestFromWrongNodeAndKeepsTheConnection() {
     ClusterConfig config =
         ClusterConfig.initial(
             List.of(ServerConfig.voter(2, "there", new NodeRef(2, new UUID(0, 2)).toAux())));
     NodeRef successor = new NodeRef(2, new UUID(0, 99));
     assertThat(incoming.admits(voteFrom(2, 1).extended(7, 1), node(successor), config, answers))
         .isFalse();
-    assertThat(answers.dropped).isEqualTo(1);
+    assertThat(answers.given)
+        .extracting(ResponseFrame::resultCode)
+        .containsExactly(ResultCode.FORBIDDEN);
+    assertThat(answers.dropped).isZero();
   }
 
   /** A leader sends the same entries again and again while the follower's disk hangs. */
