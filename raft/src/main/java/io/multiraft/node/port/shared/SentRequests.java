@@ -56,6 +56,7 @@ final class SentRequests {
     lastRequestId = requestId;
     byRequestId.put(requestId, outbound);
     if (!hello.can(Hello.CAPABILITY_BATCHES) || !FrameBatch.fits(frame)) {
+      writeGathered(channel); // they must not wait behind entries
       channel.write(frame, channel.voidPromise());
       return;
     }

@@ -106,7 +106,7 @@ class ManyGroupsPortTest {
     sent.write(channel, CAPABLE, heartbeat(5), 0);
     sent.writeGathered(channel);
     sent.writeGathered(channel);
-    assertThat(written()).containsExactly("4", "[1, 2, 3]", "5");
+    assertThat(written()).containsExactly("[1, 2, 3]", "4", "5");
     RequestFrame second = heartbeat(2).request().extended(2, 2 * SentRequests.ID_STEP);
     sent.answered(ResponseFrame.to(second, 2, 3, 43, true));
     sent.answered(ResponseFrame.to(second, 2, 3, 43, true));
