@@ -19,8 +19,8 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -31,8 +31,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SocketTransport implements NodeTransport {
   private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
-  private static final int LOOKUP_THREADS = 2;
-  private static final int MAX_WAITING_LOOKUPS = 1_000;
+  private static final int MAX_LOOKUPS = 1_000;
   private static final WriteBufferWaterMark WRITE_MARKS =
       new WriteBufferWaterMark(256 << 10, 1 << 20);
 
@@ -62,18 +61,10 @@ public final class SocketTransport implements NodeTransport {
     this.loops = EventLoopGroups.start(threads, loopThreads);
   }
 
-  /** Several threads, so that a slow lookup does not block the next one. */
+  /** A thread for each running lookup, so that those that hang block no other. */
   static ExecutorService resolver(ThreadFactory factory) {
-    ThreadPoolExecutor threads =
-        new ThreadPoolExecutor(
-            LOOKUP_THREADS,
-            LOOKUP_THREADS,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(MAX_WAITING_LOOKUPS),
-            factory);
-    threads.allowCoreThreadTimeOut(true);
-    return threads;
+    return new ThreadPoolExecutor(
+        0, MAX_LOOKUPS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
   }
 
   /** Returns the group of all event loops. */

@@ -20,11 +20,14 @@ import org.slf4j.LoggerFactory;
 
 class SocketTransportTest {
   @Test
-  void slowLookupDoesNotBlockNext() throws Exception {
+  void slowLookupsDoNotBlockNext() throws Exception {
     ExecutorService lookups = SocketTransport.resolver(Thread::new);
     CountDownLatch answer = new CountDownLatch(1);
     try {
       Future<?> slow = lookups.submit(() -> answer.await(60, TimeUnit.SECONDS));
+      for (int i = 0; i < 10; i++) {
+        lookups.submit(() -> answer.await(60, TimeUnit.SECONDS));
+      }
       lookups.submit(() -> {}).get(30, TimeUnit.SECONDS);
       assertThat(slow).isNotDone();
     } finally {
