@@ -20,8 +20,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An embedded node in a cluster with a NuRaft server that uses application metadata or TLS. */
 class LauncherWithNuRaftTest {
@@ -119,6 +122,10 @@ class LauncherWithNuRaftTest {
    */
   @Test
   void acceptsNuRaftServerWithNodeCertificate() throws Exception {
+    runWithTls(new Options(), config -> config);
+  }
+
+  private void runWithTls(Options options, UnaryOperator<LauncherConfig> change) throws Exception {
     TestPki pki = new TestPki("ca");
     pki.mount(directory.resolve("tls"), pki.node(2));
     TlsConfig tls =
@@ -128,12 +135,13 @@ class LauncherWithNuRaftTest {
             TlsConfig.Provider.AUTO,
             TlsConfig.DEFAULT_POLL_MILLIS);
     runTogether(
-        new Options().tls(pki.clientContext(pki.node(1))),
-        LauncherConfig.of(node().tls(tls).build()));
+        options.tls(pki.clientContext(pki.node(1))),
+        change.apply(LauncherConfig.of(node().tls(tls).build())));
   }
 
-  @Test
-  void exchangesApplicationMetadataWithNuRaftServers() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void exchangesApplicationMetadataWithNuRaftServers(boolean withTls) throws Exception {
     PeerMeta meta =
         new PeerMeta() {
           @Override
@@ -146,8 +154,11 @@ class LauncherWithNuRaftTest {
             return Arrays.equals(found, write(isRequest));
           }
         };
-    runTogether(
-        new Options().meta(REQUEST_META, RESPONSE_META).demandsMeta(),
-        LauncherConfig.of(node().build()).withOldPeerMeta(meta));
+    Options options = new Options().meta(REQUEST_META, RESPONSE_META).demandsMeta();
+    if (withTls) {
+      runWithTls(options, config -> config.withOldPeerMeta(meta));
+    } else {
+      runTogether(options, LauncherConfig.of(node().build()).withOldPeerMeta(meta));
+    }
   }
 }

@@ -68,7 +68,7 @@ final class ForwardedProposal implements PeerResponse {
       proposal.fail(Reason.OVERLOADED, "too many pending writes at the leader of " + group);
     } else if (response.isRefusal() || ResultCode.NOT_LEADER.equals(code)) {
       listener.notAppended(proposal);
-    } else if (toNuRaftLeader && response.context().length == 0) {
+    } else if (toNuRaftLeader && !response.isExtended() && response.context().length == 0) {
       // A NuRaft leader that has just stepped down answers like this (wire protocol, section 8.4).
       proposal.fail(Reason.UNKNOWN_OUTCOME, "the leader answered " + code + " without a result");
     } else if (response.accepted() && ResultCode.OK.equals(code)) {

@@ -38,6 +38,9 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
    */
   private static final int MAX_UNSENT_BYTES = 128 << 10;
 
+  /** A lookup of the peer's name cannot be given up, but requests stop waiting for it. */
+  private static final long MAX_CONNECT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private static final long ANSWER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   /** A Multiraft peer is sent another hello before this timeout ends, so it must answer. */
@@ -79,6 +82,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   private volatile Hello peerHello;
   private Optional<Identity.Node> certified = Optional.empty();
   private long lastHeardNanos;
+  private long connectingSinceNanos;
 
   private boolean helloDropped;
 
@@ -133,6 +137,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
 
   private void connect() {
     state = State.CONNECTING;
+    connectingSinceNanos = clock.getAsLong();
     dialer.connect();
   }
 
@@ -166,6 +171,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     loop.schedule(
         () -> {
           if (channel == made && state == State.HELLO) {
+            state = State.CONNECTING; // a NuRaft server would have answered or closed
             made.close();
           }
         },
@@ -230,8 +236,8 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     if (state == State.CLOSED) {
       return;
     }
-    // NuRaft servers have no certificate: with TLS, the connection was closed for another reason
-    helloDropped = state == State.HELLO && certified.isEmpty();
+    // With TLS, peers are nodes unless the program has said that NuRaft servers check metadata.
+    helloDropped = state == State.HELLO && (certified.isEmpty() || peering.hasMeta());
     if (state == State.READY || backoff.isUnused()) {
       LOG.info("No connection to {}: {}", endpoint, why);
     }
@@ -250,10 +256,13 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   }
 
   private void sweep() {
+    long now = clock.getAsLong();
+    if (state == State.CONNECTING && now - connectingSinceNanos > MAX_CONNECT_WAIT_NANOS) {
+      waiting.fail();
+    }
     if (state != State.READY) {
       return;
     }
-    long now = clock.getAsLong();
     boolean asked = !sent.isEmpty();
     long silentNanos = now - lastHeardNanos;
     boolean capable = peerHello != null;

@@ -113,4 +113,9 @@ public record RaftPeering(
         ? plaintextPeers
         : identity instanceof Identity.Node || identity.whyNoClient().isEmpty();
   }
+
+  /** Whether the program exchanges metadata with NuRaft servers. */
+  boolean hasMeta() {
+    return !PeerMeta.NONE.equals(meta);
+  }
 }

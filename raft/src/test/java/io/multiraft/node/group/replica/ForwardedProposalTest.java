@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.wire.MessageType;
+import io.multiraft.node.wire.RequestFrame;
+import io.multiraft.node.wire.ResponseFrame;
+import io.multiraft.node.wire.ResultCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +35,20 @@ class ForwardedProposalTest {
     assertThat(pending.bytes()).isZero();
   }
 
+  /** In a group with NuRaft servers, the configuration does not tell which members are nodes. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void emptyResultIsUnknownOnlyFromANuRaftLeader(boolean isNode) {
+    RequestFrame plain =
+        RequestFrame.legacy(MessageType.CLIENT_REQUEST, 0, 0, 0, 0, 0, 0, List.of());
+    forwardUntil(0)
+        .onResponse(
+            ResponseFrame.to(isNode ? plain.extended(0, 1) : plain, 2, 1, 5, true)
+                .withResultCode(ResultCode.OK));
+    assertThat(failures).isEqualTo(isNode ? List.of() : List.of(Reason.UNKNOWN_OUTCOME));
+    assertThat(pending.commands()).isZero();
+  }
+
   private ForwardedProposal forwardUntil(long deadlineNanos) {
     LogEntry command = LogEntry.of(0, EntryType.APP_LOG, new byte[1]);
     pending.add(1, PendingProposal.bytes(command));
@@ -40,7 +59,8 @@ class ForwardedProposalTest {
             true,
             WriteTrace.NONE,
             pending,
-            (index, result, failure) -> failures.add(failure.reason()));
-    return new ForwardedProposal(null, null, proposal, false);
+            (index, result, failure) ->
+                Optional.ofNullable(failure).ifPresent(why -> failures.add(why.reason())));
+    return new ForwardedProposal(null, null, proposal, true);
   }
 }

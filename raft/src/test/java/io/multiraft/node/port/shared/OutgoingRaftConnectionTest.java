@@ -89,6 +89,45 @@ class OutgoingRaftConnectionTest {
     }
   }
 
+  @Test
+  void silentPeerIsNotTakenForANuRaftServer() throws Exception {
+    try (SocketTransport transport = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(transport, peering, RandomGenerator::getDefault);
+        ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      server.setSoTimeout(PATIENCE_MILLIS);
+      new Asking(connections, transport.nextLoop(), server.getLocalPort()).run();
+      try (Socket unanswered = server.accept();
+          Socket next = server.accept()) {
+        assertThat(firstType(unanswered)).isEqualTo(PING_CODE);
+        assertThat(firstType(next)).isEqualTo(PING_CODE);
+      }
+    }
+  }
+
+  @Test
+  void requestsStopWaitingForALookupThatHangs() throws Exception {
+    try (SocketTransport sockets = new SocketTransport(1)) {
+      ManualClock clock = new ManualClock(sockets);
+      NodeTransport hanging =
+          new ForwardingTransport(clock) {
+            @Override
+            public Future<Channel> connect(
+                EventLoop loop, String host, int port, ChannelHandler initializer) {
+              clock.advanceSeconds(6);
+              return loop.newPromise();
+            }
+          };
+      try (PeerConnections connections =
+          new PeerConnections(hanging, peering, RandomGenerator::getDefault)) {
+        Once request = new Once();
+        connections.send("127.0.0.1:1", Optional.of(peer), 7, vote(), request);
+        assertThat(request.outcome.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS))
+            .isEqualTo("failed, surely not sent: true");
+      }
+    }
+  }
+
   /** Then its end is over before anybody can be told of it. */
   @Test
   void reconnectsWhenPeerClosesImmediately() throws Exception {
