@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.multiraft.console.FakeCluster.Group;
 import io.multiraft.console.source.ClusterSource;
+import io.multiraft.console.source.LocalNodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 class PageIT {
   private static final String[] NAMESPACES = {"checkout", "identity", "payments", "search"};
   private static final String ROW = "#list .row:not([hidden])";
+
+  private static final String FRAME = "new Promise(requestAnimationFrame)";
+  private static final String IS_PAINTED =
+      "(c => c.getContext('2d').getImageData(0, 0, c.width, c.height).data.some(Boolean))(document.querySelector('%s'))";
 
   private static Chromium browser;
   private FakeCluster cluster;
@@ -408,5 +413,45 @@ class PageIT {
     page.await("parseFloat(%s?.nextSibling.innerText) > 0".formatted(writes));
     cluster.kill(1);
     page.await("parseFloat(%s.nextSibling.innerText) == 0".formatted(writes));
+  }
+
+  @Test
+  void erasesThePictureForAClusterWithoutNodes() throws Exception {
+    cluster = new FakeCluster(3);
+    cluster.add("payments", "ledger");
+    show(cluster.source("first"), new LocalNodes("second", List.of(), "token"));
+    awaitText(ROW, "ledger");
+    page.await(IS_PAINTED.formatted("#base"));
+    page.eval("document.querySelector('#cluster').value = 'second'");
+    page.eval("document.querySelector('#cluster').dispatchEvent(new Event('change'))");
+    page.eval(FRAME);
+    assertThat(page.eval(IS_PAINTED.formatted("#base")).asBoolean()).isFalse();
+  }
+
+  @Test
+  void endsFlashesOnlyWhenGroupsChangePlaces() throws Exception {
+    open(1, 2);
+    String script =
+        """
+        (async () => {
+          const {Picture} = await import(new URL("picture.js", location));
+          const {el} = await import(new URL("dom.js", location));
+          const parts = {host: el("div"), base: el("canvas"), motion: el("canvas", {id: "flashes"}), tip: el("p")};
+          document.body.append(el("div", {}, parts.host, parts.motion));
+          const picture = new Picture({nodes: [{id: 1}]}, parts);
+          const [a, b] = ["a", "b"].map(name => ({name, at: new Map()}));
+          const frames = [];
+          window.requestAnimationFrame = frame => frames.push(frame);
+          performance.now = () => 0;
+          picture.show([a]);
+          picture.motion.flash(0, 0, 0);
+          return [[a], [b]].map(groups => {
+            picture.show(groups);
+            frames.splice(0).forEach(frame => frame(0));
+            return %s;
+          });
+        })()"""
+            .formatted(IS_PAINTED.formatted("#flashes"));
+    assertThat(page.eval(script)).hasToString("[true,false]");
   }
 }

@@ -51,6 +51,7 @@ export class Picture {
   // The groups to show, in their order.
   show(groups, opened) {
     const same = groups.length === this.groups.length && this.#layout?.nodes === this.#store.nodes.length;
+    if (!same || groups.some((group, i) => group !== this.groups[i])) this.motion.clear();
     this.groups = groups;
     this.#opened = opened;
     if (same) {
@@ -64,6 +65,7 @@ export class Picture {
     const nodes = this.#store.nodes.length;
     const pane = this.#host.parentElement;
     const width = this.#host.clientWidth;
+    if (!nodes) this.#erase();
     if (!nodes || !width) return;
     const below = this.#host.nextElementSibling.offsetHeight;
     const height = Math.max(pane.clientHeight - this.#host.offsetTop - below - 30, 160);
@@ -87,6 +89,16 @@ export class Picture {
       context.translate(MARGIN, MARGIN);
     }
     this.draw();
+  }
+
+  #erase() {
+    this.#layout = null;
+    this.#host.style.height = "";
+    for (const canvas of [this.#base, this.motion.canvas]) {
+      canvas.getContext("2d").clearRect(-MARGIN, -MARGIN, canvas.width, canvas.height);
+      canvas.style.height = "0";
+    }
+    this.#point(-1);
   }
 
   // Draws with the next frame, however often it is called before.
