@@ -454,4 +454,27 @@ class PageIT {
             .formatted(IS_PAINTED.formatted("#flashes"));
     assertThat(page.eval(script)).hasToString("[true,false]");
   }
+
+  @Test
+  void leavesRoomForTheLegendWhenTheHeadsOfNodesGrow() throws Exception {
+    cluster = new FakeCluster(3);
+    for (int i = 0; i < 14; i++) {
+      cluster.add("payments", "team-" + i);
+    }
+    String cutOff =
+        FRAME
+            + ".then(() => %s)".formatted(FRAME)
+            + ".then(() => (p => p.scrollHeight - p.clientHeight)(document.querySelector('#picture')))";
+    show();
+    awaitText("#shown", "14 groups");
+    // A second tab gets nodes and groups at once, so no later change arranges the picture again.
+    BrowserPage first = page;
+    page = browser.open(console.address(), 1360, 800, true);
+    awaitText("#shown", "14 groups");
+    first.close();
+    assertThat(page.eval(cutOff).asInt()).as("pixels cut off at first").isZero();
+    cluster.group(1).writesPerSecond = 100;
+    awaitText("#nodes", "writes/s");
+    assertThat(page.eval(cutOff).asInt()).as("pixels cut off under load").isZero();
+  }
 }

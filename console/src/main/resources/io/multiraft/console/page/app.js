@@ -91,7 +91,6 @@ function typed() {
 function update() {
   const matches = matcher(query.value, id => store.nodeName(id).toLowerCase());
   const shown = store.ordered.filter(matches);
-  picture.show(shown, pane.group);
   const [, compare] = SORTS[byId("sort").value];
   list.show([...shown].sort(compare), pane.group);
   setText(byId("shown"), shown.length === store.groups.size ? plural(shown.length, "group") : `${count(shown.length)} of ${plural(store.groups.size, "group")}`);
@@ -100,6 +99,7 @@ function update() {
   filters();
   totals();
   notices();
+  picture.show(shown, pane.group); // takes the height that the parts above leave
   pane.update();
 }
 

@@ -54,7 +54,7 @@ export class Picture {
     if (!same || groups.some((group, i) => group !== this.groups[i])) this.motion.clear();
     this.groups = groups;
     this.#opened = opened;
-    if (same) {
+    if (same && this.#layout.top === this.#host.offsetTop) {
       this.draw();
     } else {
       this.#arrange();
@@ -68,10 +68,11 @@ export class Picture {
     if (!nodes) this.#erase();
     if (!nodes || !width) return;
     const below = this.#host.nextElementSibling.offsetHeight;
-    const height = Math.max(pane.clientHeight - this.#host.offsetTop - below - 30, 160);
+    const top = this.#host.offsetTop;
+    const height = Math.max(pane.clientHeight - top - below - 30, 160);
     const gap = width / nodes < 90 ? 6 : width / nodes < 200 ? 12 : 20;
     const column = Math.floor((width - gap * (nodes - 1)) / nodes);
-    this.#layout = {nodes, gap, column, ...fit(this.groups.length, column, height)};
+    this.#layout = {nodes, top, gap, column, ...fit(this.groups.length, column, height)};
     const rows = Math.max(1, Math.ceil(this.groups.length / this.#layout.perRow));
     const size = {width, height: rows * this.#layout.pitchY};
     this.#host.style.height = `${size.height}px`;
