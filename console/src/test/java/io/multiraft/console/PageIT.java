@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page in a real browser, with generated groups; {@code ConsoleIT} has real nodes. */
 class PageIT {
@@ -476,5 +478,46 @@ class PageIT {
     cluster.group(1).writesPerSecond = 100;
     awaitText("#nodes", "writes/s");
     assertThat(page.eval(cutOff).asInt()).as("pixels cut off under load").isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"store.close()", "source.onerror()"})
+  void chartsNothingWhileTheStreamIsDown(String interruption) throws Exception {
+    open(1, 1);
+    String script =
+        """
+        (async () => {
+          const {Store} = await import(new URL("store.js", location));
+          let source;
+          window.EventSource = class extends EventTarget {
+            constructor() {
+              super();
+              source = this;
+            }
+            close() {}
+          };
+          const tell = (type, data = null) => source.dispatchEvent(new MessageEvent(type, {data: JSON.stringify(data)}));
+          const store = new Store();
+          const connect = writes => {
+            store.open("demo");
+            tell("reset");
+            tell("groups", [{key: "a", namespace: "default", name: "a", leader: 1, members: []}]);
+            tell("usage", [{key: "a", writes, reads: 0}]);
+            tell("done");
+          };
+          const sample = () => {
+            store.sample();
+            return [...store.groups.get("a").samples.writes];
+          };
+          connect(5);
+          sample();
+          const live = sample();
+          %s;
+          const down = sample();
+          connect(7);
+          return [live, down, sample()];
+        })()"""
+            .formatted(interruption);
+    assertThat(page.eval(script)).hasToString("[[5,5],[5,5],[7]]");
   }
 }

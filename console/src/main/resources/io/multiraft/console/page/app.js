@@ -227,7 +227,7 @@ store.addEventListener("state", () => {
 // Groups that are written to flash where they are led, the busier the more often.
 setInterval(() => {
   store.sample();
-  if (document.hidden) return;
+  if (document.hidden || store.state !== "live") return;
   const column = new Map(store.nodes.map((node, i) => [node.id, i]));
   picture.groups.map((group, index) => ({group, index}))
     .filter(({group}) => group.usage?.writes > 0 && column.has(group.leader))

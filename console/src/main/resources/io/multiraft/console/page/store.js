@@ -62,6 +62,7 @@ export class Store extends EventTarget {
   close() {
     this.#source?.close();
     this.#source = null;
+    if (this.state === "live") this.state = "connecting";
   }
 
   #take(row) {
@@ -89,12 +90,15 @@ export class Store extends EventTarget {
     const moves = this.#fresh ? [] : this.#moves;
     this.#moves = [];
     this.#fresh = false;
+    // a chart's samples are evenly spaced, so it cannot continue after a gap
+    if (this.state !== "live") this.groups.forEach(group => delete group.samples);
     this.state = "live";
     this.dispatchEvent(new CustomEvent("change", {detail: {moves}}));
   }
 
   // Keeps the last minutes of each group that does something, for its chart.
   sample() {
+    if (this.state !== "live") return;
     for (const group of this.groups.values()) {
       const writes = group.usage?.writes ?? 0;
       const reads = group.usage?.reads ?? 0;
