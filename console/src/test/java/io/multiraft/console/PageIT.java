@@ -520,4 +520,14 @@ class PageIT {
             .formatted(interruption);
     assertThat(page.eval(script)).hasToString("[[5,5],[5,5],[7]]");
   }
+
+  @Test
+  void showsJsonWithManyTokens() throws Exception {
+    open(1, 1);
+    cluster.put("numbers", ("[" + "1,".repeat(70_000) + "2]").getBytes(StandardCharsets.UTF_8));
+    page.click(ROW);
+    page.click("[data-tab=keys]");
+    clickKey("numbers");
+    page.await("document.querySelector('.value pre').childElementCount === 70001");
+  }
 }
