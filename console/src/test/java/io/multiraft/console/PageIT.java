@@ -530,4 +530,51 @@ class PageIT {
     clickKey("numbers");
     page.await("document.querySelector('.value pre').childElementCount === 70001");
   }
+
+  /** Lists the key "busy"; the page's function change(version) then tells of a write to it. */
+  private void followBusyKey() throws IOException {
+    open(1, 1);
+    cluster.put("busy", new byte[0]);
+    page.eval(
+        """
+        window.EventSource = class extends EventSource {
+          constructor(address) {
+            super(address);
+            window.change = version => this.dispatchEvent(new MessageEvent("changes",
+              {data: JSON.stringify([{key: btoa("busy"), version, revision: 100 + version}])}));
+          }
+        }""");
+    page.click(ROW);
+    page.click("[data-tab=keys]");
+    awaitText(".tree", "busy");
+  }
+
+  @Test
+  void appliesChangesOfKeysOncePerFrame() throws Exception {
+    followBusyKey();
+    String script =
+        """
+        (async () => {
+          const counts = {scans: 0, layouts: 0};
+          const tree = document.querySelector(".tree");
+          tree.querySelectorAll = selector => {
+            counts.scans++;
+            return Element.prototype.querySelectorAll.call(tree, selector);
+          };
+          Object.defineProperty(tree.querySelector(".key"), "offsetWidth", {get: () => counts.layouts++});
+          for (let version = 2; version <= 500; version++) change(version);
+          await new Promise(requestAnimationFrame);
+          return counts;
+        })()""";
+    assertThat(page.eval(script)).hasToString("{\"scans\":1,\"layouts\":1}");
+    assertThat(page.text(".key.lit")).contains("version 500");
+  }
+
+  @Test
+  void boundsPendingChangesWithoutFrames() throws Exception {
+    followBusyKey();
+    page.eval("window.requestAnimationFrame = () => 0");
+    page.eval("for (let version = 1; version <= 10000; version++) change(version)");
+    assertThat(page.text(".key")).contains("version 10,000");
+  }
 }

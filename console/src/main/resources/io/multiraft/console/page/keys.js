@@ -9,6 +9,7 @@ import {describe} from "./value.js";
 
 const REFRESH_MILLIS = 300;
 const RETRY_MILLIS = 2000;
+const MAX_PENDING = 10_000; // changes; a page that is not seen gets no frames
 
 export class Keys {
   #path;
@@ -26,6 +27,8 @@ export class Keys {
   #closed = false;
   #source = null;
   #listing = new AbortController(); // ends what is read of another prefix
+  #pending = []; // changes for the next frame
+  #frame = null;
   #stale = new Set();
   #timer = null;
   #visible = () => document.hidden ? this.#unfollow() : this.#follow();
@@ -78,12 +81,13 @@ export class Keys {
       this.#load(this.#root); // shows the keys nevertheless, or why not
       setTimeout(() => source === this.#source && this.#follow(), RETRY_MILLIS);
     };
-    source.addEventListener("changes", event => this.#changed(JSON.parse(event.data)));
+    source.addEventListener("changes", event => this.#queue(JSON.parse(event.data)));
   }
 
   #unfollow() {
     this.#source?.close();
     this.#source = null;
+    this.#takePending(); // following again reads everything
   }
 
   // Marks a folder and those in it that are open.
@@ -225,26 +229,46 @@ export class Keys {
     }
   }
 
+  #queue(changes) {
+    for (const change of changes) this.#pending.push(change);
+    if (this.#pending.length >= MAX_PENDING) {
+      this.#apply(this.#takePending());
+    } else {
+      this.#frame ??= requestAnimationFrame(() => this.#apply(this.#takePending()));
+    }
+  }
+
+  #takePending() {
+    cancelAnimationFrame(this.#frame);
+    this.#frame = null;
+    return this.#pending.splice(0);
+  }
+
   // Changed keys light up; a folder with new or deleted keys is read again.
-  #changed(changes) {
+  #apply(changes) {
     const last = changes.at(-1);
     setText(this.#news, `${time(Date.now())}  ${last.version ? "put" : "delete"} ${toName(decode(last.key))}`);
+    const rows = [...this.#tree.querySelectorAll(".key")].map(element => element.row);
+    // "a/" can be a key and a folder
+    const keys = new Map(rows.filter(row => !row.isFolder).map(row => [row.key, row]));
+    const folderOf = folderFinder(this.#root, rows);
+    const lit = new Set();
     for (const {key, version, revision} of changes) {
-      // "a/" can be a key and a folder
-      const row = [...this.#tree.querySelectorAll(".key")].find(element => element.dataset.key === key && !element.row.isFolder)?.row;
+      const row = keys.get(key);
       if (row && version) {
         this.#fill(row, {version, modRevision: revision});
-        light(row.element);
+        lit.add(row.element);
       }
       if (!row || version <= 1) {
         // a folder's number of keys comes with the folder above
-        for (let folder = this.#folderOf(key); folder; folder = folder.parent) this.#stale.add(folder);
+        for (let folder = folderOf(key); folder; folder = folder.parent) this.#stale.add(folder);
       }
       if (key === this.#open) {
         this.#openChanged = version > 0;
         if (!version && !this.#editing) this.#showNone("The key no longer exists");
       }
     }
+    light([...lit]);
     this.#readSoon();
   }
 
@@ -270,16 +294,6 @@ export class Keys {
     } else if (this.#openChanged || this.#stale.size > 0) {
       this.#readSoon();
     }
-  }
-
-  // The innermost folder that was read and would have the key.
-  #folderOf(key) {
-    let folder = this.#root;
-    const text = atob(key);
-    for (let next = folder; next; folder = next ?? folder) {
-      next = [...folder.entries.values()].find(row => row.isFolder && row.children && text.startsWith(atob(row.key)));
-    }
-    return folder;
   }
 
   async #show(key, isNews = false) {
@@ -308,7 +322,7 @@ export class Keys {
           el("button", {type: "button", onclick: () => this.#delete(stored)}, "Delete"))),
       el("p", {class: "facts"}, facts.filter(Boolean).join(" · ")),
       el("pre", {tabindex: 0}, content));
-    if (isNews) light(this.#value);
+    if (isNews) light([this.#value]);
   }
 
   #showNone(...text) {
@@ -385,8 +399,17 @@ function arrange(host, elements) {
   }
 }
 
-function light(element) {
-  element.classList.remove("lit");
-  void element.offsetWidth; // starts the animation again
-  element.classList.add("lit");
+// Returns a function that finds the innermost folder that was read and would have a key. Rows are in the tree's order.
+function folderFinder(root, rows) {
+  const folders = rows.filter(row => row.children).map(row => ({row, prefix: atob(row.key)}));
+  return key => {
+    const text = atob(key);
+    return folders.findLast(({prefix}) => text.startsWith(prefix))?.row ?? root;
+  };
+}
+
+function light(elements) {
+  elements.forEach(element => element.classList.remove("lit"));
+  void elements[0]?.offsetWidth; // one layout starts all animations again
+  elements.forEach(element => element.classList.add("lit"));
 }
