@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.multiraft.console.source.LocalNodes;
 import java.io.IOException;
@@ -50,6 +51,7 @@ public final class FakeCluster implements AutoCloseable {
     int behind;
     int usedPercent = 1;
     String failure;
+    volatile HttpHandler backup;
     long writes;
     double writesPerSecond;
 
@@ -59,6 +61,7 @@ public final class FakeCluster implements AutoCloseable {
       this.name = name;
       this.nodes = nodes;
       this.leader = leader;
+      this.backup = exchange -> reply(exchange, JSON.createObjectNode().put("backupOf", name));
     }
   }
 
@@ -229,7 +232,7 @@ public final class FakeCluster implements AutoCloseable {
       throws IOException {
     Group group = groups.get(Integer.parseInt(path[3]));
     if (path.length > 4 && path[4].equals("backup")) {
-      reply(exchange, JSON.createObjectNode().put("backupOf", group.name));
+      group.backup.handle(exchange);
       return;
     }
     if (path.length > 4 && path[4].equals("leader")) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The page in a real browser, with generated groups; {@code ConsoleIT} has real nodes. */
@@ -222,6 +223,7 @@ class PageIT {
         .atMost(Duration.ofMinutes(2))
         .until(() -> Files.exists(file) && Files.size(file) == backup.length());
     assertThat(file).hasContent(backup);
+    page.await("document.querySelector('#said').textContent.includes('ledger was downloaded')");
 
     page.click("#group .actions button:nth-child(3)");
     awaitText("#dialog", "ledger does not change");
@@ -576,5 +578,25 @@ class PageIT {
     page.eval("window.requestAnimationFrame = () => 0");
     page.eval("for (let version = 1; version <= 10000; version++) change(version)");
     assertThat(page.text(".key")).contains("version 10,000");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"507, 0, failed: the disk is full", "200, 1000, The backup of team-1 failed: "})
+  void saysWhyABackupFailed(int status, int missingBytes, String message, @TempDir Path downloads)
+      throws Exception {
+    open(1, 1);
+    byte[] body = "{\"detail\":\"the disk is full\"}".getBytes(StandardCharsets.UTF_8);
+    cluster.group(1).backup =
+        exchange -> {
+          exchange.sendResponseHeaders(status, body.length + missingBytes);
+          exchange.getResponseBody().write(body);
+          exchange.getResponseBody().flush();
+        };
+    page.downloadTo(downloads);
+    page.click(ROW);
+    awaitText("#group .members", "leader ★");
+    page.click("#group .actions button:nth-child(2)");
+    page.click("#dialog [type=submit]");
+    page.await("document.querySelector('#said').textContent.includes('%s')".formatted(message));
   }
 }

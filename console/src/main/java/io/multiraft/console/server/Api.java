@@ -56,6 +56,7 @@ public final class Api implements AutoCloseable {
   private final String version;
   private final boolean readOnly;
   private final Map<String, ClusterModel> clusters = new LinkedHashMap<>();
+  private final Downloads downloads = new Downloads();
   private final ExecutorService threads =
       Executors.newFixedThreadPool(
           THREADS,
@@ -95,11 +96,17 @@ public final class Api implements AutoCloseable {
     if (cluster == null) {
       return false;
     }
+    if (isGet(request) && path.get(3).equals("downloads") && path.size() == 5) {
+      return reply(request, downloads.status(path.get(4)));
+    }
     if (path.get(3).equals("groups") && path.size() >= 5) {
-      Located group =
-          cluster
-              .locate(path.get(4))
-              .orElseThrow(() -> new CallException(NOT_FOUND, "the group no longer exists"));
+      if (isGet(request) && path.size() == 6 && path.get(5).equals("backup")) {
+        downloads.run(
+            request.parameter("download"),
+            () -> sendBackup(request.exchange(), cluster.source(), locate(cluster, path.get(4))));
+        return true;
+      }
+      Located group = locate(cluster, path.get(4));
       return path.size() == 5
           ? isGet(request) && reply(request, inspector(cluster).inspect(group))
           : isGet(request)
@@ -114,6 +121,12 @@ public final class Api implements AutoCloseable {
       return drain(request, cluster, path.get(4));
     }
     return !isGet(request) && path.get(3).equals("restore") && restoreFile(request, cluster);
+  }
+
+  private static Located locate(ClusterModel cluster, String key) throws CallException {
+    return cluster
+        .locate(key)
+        .orElseThrow(() -> new CallException(NOT_FOUND, "the group no longer exists"));
   }
 
   private static boolean isGet(Request request) {
@@ -149,7 +162,6 @@ public final class Api implements AutoCloseable {
                   .get(request.bytes("key"))
                   .orElseThrow(() -> new CallException(NOT_FOUND, "the key no longer exists")));
       case "changes" -> watch(request, keys(source, group));
-      case "backup" -> sendBackup(request.exchange(), source, group);
       case "backups" ->
           reply(
               request,
@@ -279,8 +291,12 @@ public final class Api implements AutoCloseable {
       exchange
           .getResponseHeaders()
           .set("Content-Disposition", "attachment; filename=\"%s\"".formatted(file));
-      exchange.sendResponseHeaders(200, connection.getContentLengthLong());
-      backup.transferTo(exchange.getResponseBody());
+      long length = connection.getContentLengthLong();
+      exchange.sendResponseHeaders(200, length);
+      long sent = backup.transferTo(exchange.getResponseBody());
+      if (sent < length) {
+        throw new IOException("the node sent only %d of %d bytes".formatted(sent, length));
+      }
     }
   }
 

@@ -6,6 +6,8 @@ import {bytes, count, plural} from "./format.js";
 import {address, get, post, upload} from "./server.js";
 
 const NAME = "[a-z0-9]([\\-a-z0-9]*[a-z0-9])?"; // browsers refuse an unescaped "-" in a pattern
+const DOWNLOAD_POLL_MILLIS = 500;
+const DOWNLOAD_START_MILLIS = 60_000;
 
 export async function moveLeader(store, group, report) {
   const others = group.members.filter(member => member.node !== group.leader && member.state !== "learner");
@@ -65,7 +67,22 @@ export async function backup(store, group) {
     ],
     confirm: "Download",
   });
-  if (answer) el("a", {href: address([store.cluster, "groups", group.key, "backup"]), download: `${group.name}.backup`}).click();
+  if (!answer) return;
+  await attempt(`Backing up ${group.name}…`, () => download(store.cluster, group), `The backup of ${group.name} was downloaded`);
+}
+
+// A backup can be GiBs, so the browser writes it to disk itself. Only the server can tell how that went.
+async function download(cluster, group) {
+  const id = crypto.randomUUID();
+  el("a", {href: `${address([cluster, "groups", group.key, "backup"])}?download=${id}`, download: `${group.name}.backup`}).click();
+  const deadline = Date.now() + DOWNLOAD_START_MILLIS;
+  for (;;) {
+    await new Promise(resolve => setTimeout(resolve, DOWNLOAD_POLL_MILLIS));
+    const {state, error} = await get([cluster, "downloads", id]);
+    if (state === "DONE") return;
+    if (state === "FAILED") throw new Error(`The backup of ${group.name} failed: ${error}`);
+    if (state === "UNKNOWN" && Date.now() > deadline) throw new Error("The browser has not started the download");
+  }
 }
 
 export async function restore(store, group, fromFile) {
