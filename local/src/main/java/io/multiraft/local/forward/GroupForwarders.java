@@ -11,37 +11,37 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps a forwarder for each existing RaftGroup. */
 public final class GroupForwarders implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(GroupForwarders.class);
   private static final int FIRST_PORT = 23_790;
-  private static final int MAX_PORT = 25_790;
+  private static final int LAST_PORT = 25_789;
 
   private final EventLoopGroup loops =
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final Map<String, GroupForwarder> forwarders = new TreeMap<>();
   private final Function<RaftGroup, List<InetSocketAddress>> nodes;
-  private final BiConsumer<String, Integer> opened;
+  private final Consumer<String> messages;
+  private final PortRange ports;
   private final SharedIndexInformer<RaftGroup> groups;
 
   /**
    * @param nodes returns the ready nodes of a group's cluster
-   * @param opened called for each new forwarder with the group ({@code namespace/name}) and port
+   * @param messages for the user: the port of each group, and that ports have run out
    */
   public GroupForwarders(
       KubernetesClient client,
       Function<RaftGroup, List<InetSocketAddress>> nodes,
-      BiConsumer<String, Integer> opened) {
+      Consumer<String> messages) {
     this.nodes = nodes;
-    this.opened = opened;
+    this.messages = messages;
+    this.ports = new PortRange(FIRST_PORT, LAST_PORT, messages);
     this.groups = client.resources(RaftGroup.class).inAnyNamespace().inform(new Groups());
   }
 
@@ -74,30 +74,27 @@ public final class GroupForwarders implements AutoCloseable {
       if (forwarders.containsKey(key(group))) {
         return;
       }
-      String authority = group.getMetadata().getName() + "." + group.getMetadata().getNamespace();
-      for (int port = FIRST_PORT; port < MAX_PORT; port++) {
-        try {
-          forwarders.put(
-              key(group),
-              new GroupForwarder(
-                  loops,
-                  new InetSocketAddress("127.0.0.1", port),
-                  authority,
-                  () -> nodes.apply(group)));
-          opened.accept(key(group), port);
-          return;
-        } catch (IOException e) {
-          LOG.debug("Port {} is in use", port);
-        }
+      Optional<GroupForwarder> opened = ports.bind(port -> listen(group, port));
+      if (opened.isPresent()) {
+        forwarders.put(key(group), opened.get());
+        messages.accept(
+            "group %s serves etcd clients on 127.0.0.1:%d"
+                .formatted(key(group), opened.get().address().getPort()));
       }
-      LOG.warn("No free port between {} and {} for group {}", FIRST_PORT, MAX_PORT - 1, key(group));
     }
+  }
+
+  private GroupForwarder listen(RaftGroup group, int port) throws IOException {
+    String authority = group.getMetadata().getName() + "." + group.getMetadata().getNamespace();
+    return new GroupForwarder(
+        loops, new InetSocketAddress("127.0.0.1", port), authority, () -> nodes.apply(group));
   }
 
   private void close(RaftGroup group) {
     synchronized (forwarders) {
       GroupForwarder forwarder = forwarders.remove(key(group));
       if (forwarder != null) {
+        ports.release(forwarder.address().getPort());
         forwarder.close();
       }
     }

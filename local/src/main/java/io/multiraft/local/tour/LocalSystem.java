@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * All parts of the local system: control plane, pods, operator, forwarders. They are started one by
@@ -131,7 +131,7 @@ final class LocalSystem implements AutoCloseable {
   }
 
   /** Starts to forward a local port to each group. */
-  synchronized void startForwarders(BiConsumer<String, Integer> opened) {
+  synchronized void startForwarders(Consumer<String> messages) {
     forwarders =
         new GroupForwarders(
             client,
@@ -141,7 +141,7 @@ final class LocalSystem implements AutoCloseable {
               return readyNodes(
                   Objects.requireNonNullElse(cluster.namespace(), own), cluster.name());
             },
-            opened);
+            messages);
   }
 
   /** Addresses of the ready nodes of a cluster. */

@@ -65,9 +65,7 @@ final class Tour {
   RaftGroup run() throws StepFailed, IOException, InterruptedException {
     installResources();
     startOperator();
-    system.startForwarders(
-        (group, port) ->
-            console.detail("group %s serves etcd clients on 127.0.0.1:%d".formatted(group, port)));
+    system.startForwarders(console::detail);
     String cluster = makeCluster();
     String group = makeGroup(cluster);
     putAndGet(group, "hello", "written through the leader " + leader(group));

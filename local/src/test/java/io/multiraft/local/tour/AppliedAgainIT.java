@@ -55,7 +55,7 @@ class AppliedAgainIT {
     Tour tour = new Tour(system, quiet, repository.resolve("examples"));
     tour.installResources();
     tour.startOperator();
-    system.startForwarders((group, port) -> {});
+    system.startForwarders(message -> {});
   }
 
   @AfterEach

@@ -80,7 +80,7 @@ class FromEtcdIT {
     Tour tour = new Tour(system, quiet, repository.resolve("examples"));
     tour.installResources();
     tour.startOperator();
-    system.startForwarders((group, port) -> {});
+    system.startForwarders(message -> {});
     resources.create(
         RaftCluster.class,
         "demo",

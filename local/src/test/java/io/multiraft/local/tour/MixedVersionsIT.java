@@ -93,7 +93,7 @@ class MixedVersionsIT {
     start(released);
 
     installResources(released);
-    system.startForwarders((group, port) -> {});
+    system.startForwarders(message -> {});
     useNodes(released);
     useOperator(released);
     create(RaftCluster.class, "demo", "replicas: 3");
