@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Starts child processes and ensures that none outlives this process: {@link #close} stops them, a
@@ -23,8 +24,20 @@ public final class Children implements AutoCloseable {
   private static final String WATCHDOG = "watchdog.sh";
 
   /**
-   * Ctrl-C signals all foreground processes. Children ignore it, so that this process can stop them
-   * in the right order.
+   * A terminal sends Ctrl-C and hangups to all its foreground processes. A child in its own session
+   * gets neither, so that this process can stop the children in the right order. The process id
+   * stays the same: setsid forks only if it leads a process group, which a new child never does.
+   * Empty where there is no setsid, as on macOS.
+   */
+  private static final List<String> IN_OWN_SESSION =
+      Stream.of("/usr/bin/setsid", "/bin/setsid")
+          .filter(file -> Files.isExecutable(Path.of(file)))
+          .limit(1)
+          .toList();
+
+  /**
+   * Without setsid, this keeps Ctrl-C from the Java children only. Go programs install their own
+   * handler, so on macOS etcd and the API server begin to stop at once.
    */
   private static final List<String> IGNORING_INTERRUPTS =
       List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh");
@@ -58,7 +71,10 @@ public final class Children implements AutoCloseable {
     try (InputStream source = Children.class.getResourceAsStream(WATCHDOG)) {
       Files.write(script, source.readAllBytes());
     }
-    return new ProcessBuilder("/bin/sh", script.toString())
+    // It must survive a SIGKILL to this process group, as the children do.
+    List<String> command = new ArrayList<>(IN_OWN_SESSION);
+    command.addAll(List.of("/bin/sh", script.toString()));
+    return new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(watchdogLog.toFile())
         .start();
@@ -88,7 +104,8 @@ public final class Children implements AutoCloseable {
       throw new IOException("cannot start " + name + " during shutdown");
     }
     Files.createDirectories(logFile.getParent());
-    List<String> wrapped = new ArrayList<>(IGNORING_INTERRUPTS);
+    List<String> wrapped = new ArrayList<>(IN_OWN_SESSION);
+    wrapped.addAll(IGNORING_INTERRUPTS);
     wrapped.addAll(command);
     ProcessBuilder builder =
         new ProcessBuilder(wrapped)
