@@ -50,6 +50,7 @@ final class PodWorker implements Runnable {
 
   private ContainerSnapshot.Terminated previous;
   private Instant startedAt;
+  private boolean annotated;
   private boolean completed;
   private int restartCount;
   private long startedNanos;
@@ -169,6 +170,9 @@ final class PodWorker implements Runnable {
     } else {
       checkRunning(nowNanos);
     }
+    if (child != null && !annotated) {
+      annotate();
+    }
     report();
   }
 
@@ -181,6 +185,7 @@ final class PodWorker implements Runnable {
       nextStartNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS) / 2;
       return;
     }
+    annotated = false;
     startedNanos = nowNanos;
     startedAt = Instant.now();
     nextRefreshNanos = nowNanos + REFRESH_NANOS;
@@ -189,6 +194,9 @@ final class PodWorker implements Runnable {
             prober, pod.getSpec().getContainers().get(0), address, System.nanoTime());
     LOG.info(
         "Pod {}: started process {} on {}:{}", name(), child.pid(), address.host(), address.port());
+  }
+
+  private void annotate() {
     api.annotate(
         pod,
         Map.of(
@@ -198,6 +206,7 @@ final class PodWorker implements Runnable {
             runner.logFile(pod).toString(),
             LocalKubelet.PORT_ANNOTATION,
             Integer.toString(address.port())));
+    annotated = true;
   }
 
   private int containerPort() {

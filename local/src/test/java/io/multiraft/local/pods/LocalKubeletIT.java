@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.Interceptor;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.multiraft.local.LocalControlPlane;
 import java.io.IOException;
@@ -16,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -32,11 +36,13 @@ import org.junit.jupiter.api.io.TempDir;
 class LocalKubeletIT {
   private static final Duration LONG = Duration.ofMinutes(4);
   private static final String IMAGE = "test/node:1";
+  private static final Failures FAILURES = new Failures();
 
   @TempDir static Path state;
 
   private static LocalControlPlane local;
   private static KubernetesClient client;
+  private static KubernetesClient kubeletClient;
   private static LocalKubelet kubelet;
 
   @BeforeAll
@@ -52,9 +58,15 @@ class LocalKubeletIT {
                 Path.of("target", "test-classes").toAbsolutePath().toString(),
                 StandInNode.class.getName()),
             List.of("-Xmx32m"));
+    kubeletClient =
+        new KubernetesClientBuilder()
+            .withConfig(client.getConfiguration())
+            .withHttpClientBuilderConsumer(
+                http -> http.addOrReplaceInterceptor("failures", FAILURES))
+            .build();
     kubelet =
         new LocalKubelet(
-            client, local.children, program, new HostsFile(state.resolve("hosts")), state);
+            kubeletClient, local.children, program, new HostsFile(state.resolve("hosts")), state);
     try (var yaml = LocalKubeletIT.class.getResourceAsStream("/stand-in.yaml")) {
       client.load(yaml).create();
     }
@@ -64,6 +76,7 @@ class LocalKubeletIT {
   static void stop() {
     if (kubelet != null) {
       kubelet.close();
+      kubeletClient.close();
     }
     if (local != null) {
       local.close();
@@ -167,6 +180,20 @@ class LocalKubeletIT {
 
   @Test
   @Order(5)
+  void retriesAFailedAnnotation() {
+    long killed = kubelet.pid("default", "demo-1").orElseThrow();
+    FAILURES.failNext(1, "PATCH", "/pods/demo-1");
+    ProcessHandle.of(killed).orElseThrow().destroyForcibly();
+    soon().until(() -> restarts("demo-1") == 1 && ready("demo-1"));
+    assertThat(FAILURES.left).hasValue(0);
+    assertThat(pod("demo-1").getMetadata().getAnnotations())
+        .containsEntry(
+            LocalKubelet.PID_ANNOTATION,
+            Long.toString(kubelet.pid("default", "demo-1").orElseThrow()));
+  }
+
+  @Test
+  @Order(6)
   void deletesVolumesWithTheirClaims() throws IOException {
     client.apps().statefulSets().inNamespace("default").withName("demo").delete();
     soon().until(() -> client.pods().inNamespace("default").list().getItems().isEmpty());
@@ -208,5 +235,30 @@ class LocalKubeletIT {
         .body()
         .lines()
         .toList();
+  }
+
+  /** Fails chosen requests of the kubelet before they are sent. */
+  private static final class Failures implements Interceptor {
+    final AtomicInteger left = new AtomicInteger();
+    private volatile String method = "";
+    private volatile String pathEnd = "";
+
+    void failNext(int count, String method, String pathEnd) {
+      this.method = method;
+      this.pathEnd = pathEnd;
+      left.set(count);
+    }
+
+    @Override
+    public void before(
+        BasicBuilder builder,
+        io.fabric8.kubernetes.client.http.HttpRequest request,
+        RequestTags tags) {
+      if (request.method().equals(method)
+          && request.uri().getPath().endsWith(pathEnd)
+          && left.getAndUpdate(count -> Math.max(0, count - 1)) > 0) {
+        throw new KubernetesClientException("failed by the test");
+      }
+    }
   }
 }
