@@ -27,6 +27,9 @@ final class VolumeProvisioner implements AutoCloseable {
   private static final String CLASS_NAME = "local";
   private static final String PROVISIONER = "local.multiraft.io/folder";
 
+  /** The informers repeat their cached objects this often, which retries calls that failed. */
+  private static final long RESYNC_MILLIS = 1_000;
+
   private final KubernetesClient client;
   private final Path folders;
   private final SharedIndexInformer<PersistentVolumeClaim> claims;
@@ -39,8 +42,9 @@ final class VolumeProvisioner implements AutoCloseable {
     this.client = client;
     this.folders = folders;
     makeStorageClass();
-    this.claims = client.persistentVolumeClaims().inAnyNamespace().inform(new Claims());
-    this.volumes = client.persistentVolumes().inform(new Volumes());
+    this.claims =
+        client.persistentVolumeClaims().inAnyNamespace().inform(new Claims(), RESYNC_MILLIS);
+    this.volumes = client.persistentVolumes().inform(new Volumes(), RESYNC_MILLIS);
   }
 
   private void makeStorageClass() {
@@ -96,7 +100,7 @@ final class VolumeProvisioner implements AutoCloseable {
     } catch (KubernetesClientException e) {
       if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
         LOG.warn(
-            "Cannot create a volume for claim {}: {}",
+            "Cannot create a volume for claim {}: {}; retrying",
             claim.getMetadata().getName(),
             e.getMessage());
       }
@@ -130,7 +134,8 @@ final class VolumeProvisioner implements AutoCloseable {
       LocalFiles.deleteTree(folder);
       client.resource(volume).delete();
     } catch (IOException | KubernetesClientException e) {
-      LOG.warn("Cannot delete volume {}: {}", volume.getMetadata().getName(), e.toString());
+      LOG.warn(
+          "Cannot delete volume {}: {}; retrying", volume.getMetadata().getName(), e.toString());
     }
   }
 

@@ -2,7 +2,9 @@ package io.multiraft.local.pods;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -205,6 +207,30 @@ class LocalKubeletIT {
     try (Stream<Path> folders = Files.list(state.resolve("pods"))) {
       assertThat(folders).isEmpty();
     }
+  }
+
+  @Test
+  @Order(7)
+  void retriesAFailedCreationOfAVolume() {
+    // more often than the controller manager updates a new claim
+    FAILURES.failNext(5, "POST", "/persistentvolumes");
+    var claim =
+        client.resource(
+            new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("retried")
+                .endMetadata()
+                .withNewSpec()
+                .withAccessModes("ReadWriteOnce")
+                .withNewResources()
+                .addToRequests("storage", new Quantity("1Gi"))
+                .endResources()
+                .endSpec()
+                .build());
+    claim.create();
+    soon().until(() -> "Bound".equals(claim.get().getStatus().getPhase()));
+    assertThat(FAILURES.left).hasValue(0);
   }
 
   private static ConditionFactory soon() {
