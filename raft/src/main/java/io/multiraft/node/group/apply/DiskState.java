@@ -18,7 +18,7 @@ final class DiskState {
   static final class SyncFailedException extends IOException {
     private static final long serialVersionUID = 1;
 
-    SyncFailedException(IOException cause) {
+    SyncFailedException(Exception cause) {
       super("failed to sync the state on disk: " + cause, cause);
     }
   }
@@ -108,7 +108,7 @@ final class DiskState {
     try {
       machine.sync();
       directory.record(new Position(index, commandIndex));
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) { // many databases throw only unchecked ones
       throw new SyncFailedException(e);
     }
   }

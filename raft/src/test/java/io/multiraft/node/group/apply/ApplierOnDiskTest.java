@@ -16,6 +16,7 @@ import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Like {@link ApplierTest}, with a state machine whose state outlives it. */
 class ApplierOnDiskTest {
@@ -36,7 +39,7 @@ class ApplierOnDiskTest {
   private final StringBuilder stored = new StringBuilder();
   private long storedIndex;
   private boolean throwsAfterStoring;
-  private boolean failsSync;
+  private Exception syncFailure;
   private boolean hasDamagedSnapshot;
   private final Applier applier;
 
@@ -139,10 +142,12 @@ class ApplierOnDiskTest {
   }
 
   /** The next one could be told that all is well although data was lost. */
-  @Test
-  void stopsForGoodAfterFailedSync() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void stopsForGoodAfterFailedSync(boolean isChecked) {
     commit(applier, "a");
-    failsSync = true;
+    IOException error = new IOException("Input/output error");
+    syncFailure = isChecked ? error : new UncheckedIOException(error);
     applier.sync(new Ignored());
     settle();
     assertThat(events).endsWith("failed to sync", "close");
@@ -254,8 +259,10 @@ class ApplierOnDiskTest {
 
     @Override
     public void sync() throws IOException {
-      if (failsSync) {
-        throw new IOException("Input/output error");
+      if (syncFailure instanceof IOException checked) {
+        throw checked;
+      } else if (syncFailure instanceof RuntimeException unchecked) {
+        throw unchecked;
       }
     }
 
