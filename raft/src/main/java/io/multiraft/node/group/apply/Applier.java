@@ -405,6 +405,8 @@ public final class Applier {
       busy = true;
       loop.accept(() -> finished(null, cause, nothing -> {}));
       return true;
+    } finally {
+      Thread.interrupted(); // left by the state machine; it would close the files of other groups
     }
     applyingSinceNanos = 0;
     quick.took(batches.lastNanos());

@@ -114,8 +114,7 @@ final class SnapshotFiles {
 
   private long write(Task writing, String owner, SnapshotMeta meta, StateMachine.Snapshot snapshot)
       throws IOException {
-    try (snapshot;
-        SnapshotWriter writer = context.store().write(group.groupId(), owner, meta)) {
+    try (SnapshotWriter writer = context.store().write(group.groupId(), owner, meta)) {
       OutputStream out = new BufferedOutputStream(whileRunning(writing, writer));
       writing.steps.incrementAndGet();
       try {
@@ -129,6 +128,12 @@ final class SnapshotFiles {
       }
       writer.commit();
       return writer.fileBytes();
+    } finally {
+      writing.steps.incrementAndGet();
+      if (stopped) {
+        writing.release(); // nobody would notice any more if it is stuck
+      }
+      snapshot.close();
     }
   }
 

@@ -42,6 +42,7 @@ class ApplierTest {
   private final List<WindowHash> windows = new ArrayList<>();
   private int comparisonFormat = 1;
   private boolean quick;
+  private boolean interrupts;
   private boolean cached = true;
   private boolean throwsWhenAsked;
   private long nanos;
@@ -137,6 +138,16 @@ class ApplierTest {
     applier.committed(3);
     assertThat(poolTasks).isEmpty();
     assertThat(text()).isEqualTo("abc");
+  }
+
+  @Test
+  void quickBatchLeavesNoInterruptOnTheLoop() {
+    quick = true;
+    interrupts = true;
+    log.add("a");
+    applier.committed(1);
+    assertThat(Thread.interrupted()).isFalse();
+    assertThat(results).containsExactly("1=a");
   }
 
   /** Otherwise one group would delay all others of its event loop. */
@@ -648,6 +659,9 @@ class ApplierTest {
       for (CommittedEntry entry : batch) {
         text.append(new String(entry.payload(), UTF_8));
         answers.add(text.toString().getBytes(UTF_8));
+      }
+      if (interrupts) {
+        Thread.currentThread().interrupt();
       }
       if (throwsLeft > 0) {
         throwsLeft--;

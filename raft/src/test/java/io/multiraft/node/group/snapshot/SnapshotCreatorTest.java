@@ -62,6 +62,7 @@ class SnapshotCreatorTest {
   private final AsyncSemaphore syncPermits = new AsyncSemaphore(1);
   private int syncTasks;
   private boolean throwsOnce;
+  private Runnable closing = () -> {};
   private long nowNanos;
   private long keptFromIndex;
   private long loggedIndex;
@@ -992,6 +993,22 @@ class SnapshotCreatorTest {
   }
 
   @Test
+  void stateMachineThatIsStuckClosingASnapshotReleasesItsPermits() {
+    List<Boolean> free = new ArrayList<>();
+    closing =
+        () -> {
+          creator.expire(nowNanos);
+          creator.expire(nowNanos + WorkerPools.STUCK_NANOS + 1);
+          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+        };
+    commit(3);
+    settle();
+    request();
+    settle();
+    assertThat(free).containsExactly(true, true);
+  }
+
+  @Test
   void stopReleasesThePermitsOfAStateMachineThatDoesNotReturn() {
     List<Boolean> free = new ArrayList<>();
     writing =
@@ -1129,7 +1146,9 @@ class SnapshotCreatorTest {
         }
 
         @Override
-        public void close() {}
+        public void close() {
+          closing.run();
+        }
       };
     }
 
