@@ -14,8 +14,9 @@ import java.util.function.Consumer;
  *
  * @param node addresses, directory, timeouts, TLS
  * @param services what the port serves besides members and probes
- * @param stateMachines creates the state machines of groups without a factory of their own, so that
- *     groups on disk start at once; if empty, each waits for {@link RaftLauncher#addGroup}
+ * @param stateMachines creates the state machines of groups without a factory of their own, which
+ *     after a restart are all on disk: they start at once; if empty, each waits for {@link
+ *     RaftLauncher#addGroup}
  * @param onFatal called when a sync of the log has failed or the JVM is broken. If it returns, the
  *     node stops serving: its members fail, and other nodes take over. Called on a thread of the
  *     node; must not block. If empty, the process is halted

@@ -29,6 +29,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A node in the program's own process, with any number of Raft groups behind one port.
@@ -57,6 +58,9 @@ public final class RaftNode implements AutoCloseable {
     results = callbacks.batching(launcher.groups().eventLoops());
     shutdownTimeout = builder.shutdownTimeout;
     listenerCalls = builder.listeners.isEmpty() ? callbacks : builder.callbacks("listener");
+    Stream.of(callbacks, listenerCalls)
+        .distinct()
+        .forEach(threads -> threads.watchFrom(launcher.groups().eventLoops().get(0)));
     events =
         builder.listeners.isEmpty()
             ? Optional.empty()
@@ -176,11 +180,15 @@ public final class RaftNode implements AutoCloseable {
   @Override
   public void close() {
     long deadline = System.nanoTime() + shutdownTimeout.toNanos();
+    boolean wasInterrupted = Thread.interrupted(); // it would end every wait at once
     launcher.shutdown(shutdownTimeout);
     closed = true; // only now: writes that meet the handover of a leader are still repeated
     events.ifPresent(told -> told.close(Math.max(0, deadline - System.nanoTime())));
     listenerCalls.close();
     callbacks.close();
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Builds and starts a {@link RaftNode}. */
@@ -267,8 +275,8 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Sets a factory for the groups that {@link RaftNode#addGroup} gives none, so that groups on
-     * disk start with the node.
+     * Sets a factory with which all groups on disk start with the node, except those with a {@link
+     * LogStorage}. So it must make their state machines, whatever {@link RaftNode#addGroup} gave.
      */
     public Builder stateMachines(StateMachineFactory factory) {
       stateMachines = Optional.of(factory);

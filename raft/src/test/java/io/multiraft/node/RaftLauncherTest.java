@@ -290,14 +290,16 @@ class RaftLauncherTest {
     assertRefused(added, Refusal.REMOVED_GROUP);
   }
 
-  /** Is new, and forgets what it gets. */
-  private static final class EmptyStorage implements LogStorage {
+  /** Never compacts. */
+  private static final class MemoryStorage implements LogStorage {
     private final CompletableFuture<Void> opened;
     private final CompletableFuture<Void> opening = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final List<byte[]> entries = new ArrayList<>();
+    private volatile Optional<Contents> contents = Optional.empty();
     private volatile Runnable onClose = () -> {};
 
-    EmptyStorage(CompletableFuture<Void> opened) {
+    MemoryStorage(CompletableFuture<Void> opened) {
       this.opened = opened;
     }
 
@@ -305,11 +307,15 @@ class RaftLauncherTest {
     public Optional<Contents> open() {
       opening.complete(null);
       opened.join();
-      return Optional.empty();
+      return contents;
     }
 
     @Override
-    public void write(Batch batch) {}
+    public void write(Batch batch) {
+      entries.subList((int) batch.appendFromIndex() - 1, entries.size()).clear();
+      entries.addAll(batch.entries());
+      contents = Optional.of(new Contents(batch.state(), 1, entries));
+    }
 
     @Override
     public void close() {
@@ -323,7 +329,7 @@ class RaftLauncherTest {
     start(config -> config);
     nodes.stop(2);
     RaftLauncher first = nodes.get(1);
-    EmptyStorage storage = new EmptyStorage(CompletableFuture.completedFuture(null));
+    MemoryStorage storage = new MemoryStorage(CompletableFuture.completedFuture(null));
     CompletableFuture<RaftServer> added =
         first.addGroup(
             1,
@@ -344,13 +350,48 @@ class RaftLauncherTest {
         Refusal.RUNS_ALREADY);
   }
 
+  @Test
+  void additionFailsIfTheNodeIsClosedWhileItsStorageOpens() throws Exception {
+    start(config -> config);
+    List<RaftMember> alone = nodes.members().subList(0, 1);
+    StateMachineFactory machines = id -> new CounterMachine();
+    CompletableFuture<Void> opened = CompletableFuture.completedFuture(null);
+    MemoryStorage first = new MemoryStorage(opened);
+    get(nodes.get(1).addGroup(1, machines, alone, GroupOptions.of(1).withLogStorage(first)));
+    nodes.stop(1);
+    nodes.start(1);
+    CompletableFuture<Void> mayOpen = new CompletableFuture<>();
+    MemoryStorage slow = new MemoryStorage(mayOpen);
+    slow.contents = first.contents;
+    CompletableFuture<RaftServer> added =
+        nodes.get(1).addGroup(1, machines, alone, GroupOptions.of(1).withLogStorage(slow));
+    nodes.stop(1);
+    mayOpen.complete(null);
+    assertThatThrownBy(() -> get(added)).hasMessageContaining("the node was closed");
+    get(slow.closed);
+  }
+
+  @Test
+  void closeOnAnInterruptedThreadWaitsForStorages() throws Exception {
+    start(config -> config);
+    MemoryStorage slow = new MemoryStorage(CompletableFuture.completedFuture(null));
+    slow.onClose = () -> slow.closed.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS).join();
+    GroupOptions options = GroupOptions.of(1).withLogStorage(slow);
+    RaftLauncher first = nodes.get(1);
+    get(first.addGroup(1, id -> new CounterMachine(), nodes.members().subList(0, 1), options));
+    Thread.currentThread().interrupt();
+    first.close();
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(slow.closed).isDone();
+  }
+
   /** The program may delete the storage's files next. */
   @Test
   void removalEndsAfterTheStorageIsClosed() throws Exception {
     start(config -> config);
     RaftLauncher first = nodes.get(1);
     List<RaftMember> alone = nodes.members().subList(0, 1);
-    EmptyStorage storage = new EmptyStorage(CompletableFuture.completedFuture(null));
+    MemoryStorage storage = new MemoryStorage(CompletableFuture.completedFuture(null));
     StateMachineFactory machines = id -> new CounterMachine();
     get(first.addGroup(1, machines, alone, GroupOptions.of(1).withLogStorage(storage)));
     get(first.addGroup(2, machines, alone, GroupOptions.of(2)));
@@ -374,7 +415,7 @@ class RaftLauncherTest {
     start(config -> config);
     nodes.stop(2);
     CompletableFuture<Void> opened = new CompletableFuture<>();
-    LogStorage slow = new EmptyStorage(opened);
+    LogStorage slow = new MemoryStorage(opened);
     RaftLauncher first = nodes.get(1);
     CompletableFuture<RaftServer> added =
         first.addGroup(
@@ -393,8 +434,8 @@ class RaftLauncherTest {
     start(config -> config);
     RaftLauncher first = nodes.get(1);
     List<RaftMember> members = nodes.members();
-    EmptyStorage old = new EmptyStorage(CompletableFuture.completedFuture(null));
-    EmptyStorage next = new EmptyStorage(CompletableFuture.completedFuture(null));
+    MemoryStorage old = new MemoryStorage(CompletableFuture.completedFuture(null));
+    MemoryStorage next = new MemoryStorage(CompletableFuture.completedFuture(null));
     GroupOptions options = GroupOptions.of(1);
     CompletableFuture<RaftServer> added =
         first.addGroup(1, id -> new CounterMachine(), members, options.withLogStorage(old));

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -291,6 +292,60 @@ class RaftNodeTest {
     for (CompletableFuture<byte[]> both : written) {
       get(both);
     }
+  }
+
+  @Test
+  void continuationsThatBlockAllThreadsDoNotHoldUpOthers() throws Exception {
+    start(1);
+    RaftServer server = addGroup(1).get(0).server();
+    Thread test = Thread.currentThread();
+    CountDownLatch release = new CountDownLatch(1);
+    Semaphore blocked = new Semaphore(0);
+    try {
+      for (int count = 0; count <= Math.max(4, Runtime.getRuntime().availableProcessors()); ) {
+        CompletableFuture<Void> continued =
+            server
+                .append("a".getBytes(UTF_8))
+                .thenRun(
+                    () -> {
+                      if (!Thread.currentThread().equals(test)) { // else it was complete already
+                        blocked.release();
+                        awaitUninterruptibly(release);
+                      }
+                    });
+        if (!continued.isDone()) {
+          assertThat(blocked.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
+          count++;
+        }
+      }
+    } finally {
+      release.countDown();
+    }
+  }
+
+  @Test
+  void closeOnAnInterruptedThreadWaitsForListeners() throws Exception {
+    CompletableFuture<Void> elected = new CompletableFuture<>();
+    CompletableFuture<Void> lost = new CompletableFuture<>();
+    GroupListener slow =
+        new GroupListener() {
+          @Override
+          public void leaderElected(GroupMember here, long term) {
+            elected.complete(null);
+          }
+
+          @Override
+          public void leadershipLost(GroupMember here, long term) {
+            lost.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS).join();
+          }
+        };
+    start(1, node -> node.listener(slow));
+    addGroup(1);
+    get(elected);
+    Thread.currentThread().interrupt();
+    nodes.get(0).close();
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(lost).isDone();
   }
 
   /** While a listener of one group blocks, those of others are called. */

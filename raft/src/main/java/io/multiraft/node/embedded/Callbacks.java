@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,9 +22,9 @@ public final class Callbacks implements Executor, AutoCloseable {
   private final Executor executor;
 
   /** The threads to end with the node; empty if the executor is the program's. */
-  private final Optional<ForkJoinPool> ownThreads;
+  private final Optional<CallbackThreads> ownThreads;
 
-  private Callbacks(Executor executor, Optional<ForkJoinPool> ownThreads) {
+  private Callbacks(Executor executor, Optional<CallbackThreads> ownThreads) {
     this.executor = executor;
     this.ownThreads = ownThreads;
   }
@@ -40,8 +40,14 @@ public final class Callbacks implements Executor, AutoCloseable {
    * @param name prefix of the thread names
    */
   public static Callbacks onOwnThreads(String name) {
-    ForkJoinPool threads = CallbackThreads.create(name);
+    CallbackThreads threads = new CallbackThreads(name);
     return new Callbacks(threads, Optional.of(threads));
+  }
+
+  /** Replaces own threads that are all blocked, for as long as this event loop runs. */
+  public void watchFrom(EventLoop loop) {
+    ownThreads.ifPresent(
+        threads -> loop.scheduleWithFixedDelay(threads::replaceBlocked, 1, 1, TimeUnit.SECONDS));
   }
 
   /**
@@ -92,6 +98,6 @@ public final class Callbacks implements Executor, AutoCloseable {
   /** Ends the threads, if they are not the program's, after the tasks that are waiting. */
   @Override
   public void close() {
-    ownThreads.ifPresent(ForkJoinPool::shutdown);
+    ownThreads.ifPresent(CallbackThreads::shutdown);
   }
 }

@@ -358,10 +358,14 @@ public final class MultiraftNode {
     stopped = true;
     LOG.info("Shutting down");
     probes.shuttingDown();
+    boolean wasInterrupted = Thread.interrupted(); // it would end every wait at once
     transferLeaderships(timeoutMillis / 2);
     drainMillis = Math.min(MAX_DRAIN_MILLIS, timeoutMillis / 8);
     closeAll();
     LOG.info("Stopped");
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void transferLeaderships(long timeoutMillis) {

@@ -10,6 +10,7 @@ import io.multiraft.node.group.replica.Replica;
 import io.multiraft.node.group.storage.CustomLogStorage;
 import io.multiraft.node.group.storage.CustomLogStorages;
 import io.multiraft.node.log.RecoveredState;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +101,8 @@ final class EmbeddedGroupStarter {
                 new RefusedException(Refusal.OTHER_STORAGE, e.getMessage()));
           }
         },
-        task -> new Thread(task, "open-log-of-group-" + groupId).start());
+        task ->
+            new DefaultThreadFactory("open-log-of-group-" + groupId, true).newThread(task).start());
   }
 
   private CompletableFuture<Void> resumeOrCreate(

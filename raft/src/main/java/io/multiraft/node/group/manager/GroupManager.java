@@ -204,6 +204,9 @@ public final class GroupManager {
   /** The group's state machine can be made now: if the group waits for it, it begins to run. */
   private void resume(int groupId) {
     synchronized (registry) {
+      if (registry.failure().isPresent()) { // while the program's storage was being opened
+        throw registry.failure().get();
+      }
       RecoveredState.Group recovered = registry.waiting(groupId);
       if (recovered == null) {
         return;
