@@ -394,6 +394,28 @@ class MixedClusterTest {
   }
 
   @Test
+  void joinerThatHasDiedDoesNotKeepTheVoteFromTheNext() throws Exception {
+    Single first = single(1);
+    until("ours leads itself", first::leads);
+    get(
+        first
+            .server()
+            .appendBatch(IntStream.range(0, 3_000).mapToObj(MixedClusterTest::payload).toList()));
+    var dead = io.multiraft.node.raft.ServerConfig.voter(2, "127.0.0.1:" + FreePorts.next(), "");
+    get(
+        first
+            .server()
+            .changeMembership(
+                first.status().configurationIndex(),
+                new MembershipChange.AddServer(dead.asNewJoiner())));
+    NuRaftServer third = old(3, options().waitsForJoin());
+    try (Wire wire = new Wire(first.endpoint)) {
+      assertThat(wire.addServer(third.asServer())).isZero();
+    }
+    untilIn(third, 1);
+  }
+
+  @Test
   void noticesRemovalByNuRaftLeader() throws Exception {
     NuRaftServer first = oldLeader(options());
     Single second = single(2, "--join");

@@ -150,7 +150,11 @@ public final class NuRaftMembership {
       core.config().servers().forEach(this::checkLostLog);
     }
     if (core.hasNuRaftServer() && core.role() == Role.LEADER && !core.hasUncommittedConfig()) {
-      nextAutomaticChange().ifPresent(this::change);
+      for (MembershipChange change : automaticChanges()) {
+        if (change(change) instanceof MembershipResult.Started) {
+          break;
+        }
+      }
     }
   }
 
@@ -183,13 +187,16 @@ public final class NuRaftMembership {
     }
   }
 
-  /** The next change that a leader makes on its own. */
-  private Optional<MembershipChange> nextAutomaticChange() {
+  /** The changes that a leader makes on its own; some may not be possible yet. */
+  private List<MembershipChange> automaticChanges() {
     List<ServerConfig> servers = core.config().servers();
-    Optional<ServerConfig> newJoiner =
-        servers.stream().filter(server -> server.newJoiner() && !server.learner()).findFirst();
-    if (newJoiner.isPresent()) {
-      return newJoiner.map(server -> new MembershipChange.Promote(server.serverId()));
+    List<MembershipChange> promotions =
+        servers.stream()
+            .filter(server -> server.newJoiner() && !server.learner())
+            .<MembershipChange>map(server -> new MembershipChange.Promote(server.serverId()))
+            .toList();
+    if (!promotions.isEmpty()) {
+      return promotions;
     }
     // After the last NuRaft peer has left, record the nodes of all members, which lifts the
     // restrictions of mixed groups.
@@ -201,12 +208,12 @@ public final class NuRaftMembership {
                 ? Optional.of(self)
                 : peers.nodeAt(server.endpoint());
         if (node.isEmpty()) {
-          return Optional.empty();
+          return List.of();
         }
         identified.add(new MembershipChange.Identify(server.serverId(), node.get()));
       }
     }
-    return identified.stream().findFirst();
+    return identified;
   }
 
   public boolean isIdle() {
