@@ -2,8 +2,11 @@ package io.multiraft.node.group.replica;
 
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.GroupSpec;
+import io.multiraft.node.group.loop.FatalErrors;
 import io.multiraft.node.port.shared.ClientRules;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the authorization of clients needs to know about a group. It asks several times for each
@@ -11,7 +14,10 @@ import java.util.Optional;
  * thread.
  */
 public final class ClientAccess {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientAccess.class);
+
   private volatile StateMachine machine;
+  private volatile boolean warned;
 
   /** The answer while the state machine accepts clients. */
   private volatile Optional<ClientRules.KnownGroup> accepting;
@@ -43,8 +49,22 @@ public final class ClientAccess {
 
   /** Describes the group as it is now; never empty. */
   public Optional<ClientRules.KnownGroup> get() {
-    return machine.acceptsRaftClients()
+    return acceptsClients()
         ? accepting
         : accepting.map(group -> new ClientRules.KnownGroup(group.name(), group.uid(), false));
+  }
+
+  /** An exception would close the client's connection, which its other groups share. */
+  private boolean acceptsClients() {
+    try {
+      return machine.acceptsRaftClients();
+    } catch (Throwable t) {
+      Throwable why = FatalErrors.rethrowIfFatal(t);
+      if (!warned) {
+        warned = true;
+        LOG.warn("Refusing clients of {}: acceptsRaftClients threw", accepting.get().name(), why);
+      }
+      return false;
+    }
   }
 }

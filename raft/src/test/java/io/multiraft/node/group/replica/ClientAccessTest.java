@@ -26,6 +26,14 @@ class ClientAccessTest {
     assertThat(access.get()).contains(new KnownGroup("g.ns", "new", false));
     access.setMachine(new Machine());
     assertThat(access.get()).contains(new KnownGroup("g.ns", "new", true));
+    access.setMachine(
+        new UnusedMachine() {
+          @Override
+          public boolean acceptsRaftClients() {
+            throw new IllegalStateException("asked to throw");
+          }
+        });
+    assertThat(access.get()).contains(new KnownGroup("g.ns", "new", false));
   }
 
   private static final class Machine extends UnusedMachine {
