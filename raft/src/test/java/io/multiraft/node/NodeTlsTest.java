@@ -205,6 +205,22 @@ class NodeTlsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"client-certificates", "host_names_a.crt"})
+  void reportsAnotherInvalidFileAndStillRenews(String name) throws Exception {
+    pki.mount(directory, pki.node(1));
+    try (NodeTls tls = start()) {
+      Files.writeString(directory.resolve(name), "garbage");
+      await(() -> registry.get("multiraft.tls.files.refused").gauge().value() == 1);
+      double before = reloads("taken");
+      pki.mount(directory, pki.node(1));
+      await(() -> reloads("taken") > before);
+      Files.delete(directory.resolve(name));
+      await(() -> registry.get("multiraft.tls.files.refused").gauge().value() == 0);
+      assertThat(tls).isNotNull();
+    }
+  }
+
   @Test
   void acceptsRestoredFiles() throws Exception {
     X509Bundle own = pki.node(1);

@@ -16,7 +16,6 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +42,7 @@ final class HostCertificates {
   private static final int MAX_FILES = 256;
   private static final int DNS_NAME = 2;
 
-  static final HostCertificates NONE = new HostCertificates(Map.of(), Map.of(), Map.of());
+  static final HostCertificates NONE = new HostCertificates(Map.of(), Map.of(), Map.of(), Map.of());
 
   private record Contents(byte[] chain, byte[] key) {
     boolean isSameAs(Contents other) {
@@ -55,18 +54,24 @@ final class HostCertificates {
   private final Map<String, TlsMaterial> byFile;
   private final Map<String, String> fileByHost;
 
+  /** Why each invalid file is not used. */
+  private final Map<String, String> problems;
+
   private HostCertificates(
       Map<Path, Contents> contents,
       Map<String, TlsMaterial> byFile,
-      Map<String, String> fileByHost) {
+      Map<String, String> fileByHost,
+      Map<String, String> problems) {
     this.contents = contents;
     this.byFile = byFile;
     this.fileByHost = fileByHost;
+    this.problems = problems;
   }
 
   /**
-   * Returns this, or the new certificates if there is a change. Invalid ones are skipped, and tried
-   * again next time: their authority or their start date may be yet to come.
+   * Returns this, or the new certificates if there is a change. An invalid file keeps the
+   * certificate that it had, and is tried again next time: its authority or its start date may be
+   * yet to come.
    */
   HostCertificates read(TlsFiles files, CertificateRoles roles, Identity.Node self)
       throws IOException {
@@ -75,38 +80,51 @@ final class HostCertificates {
         now.size() == contents.size()
             && now.entrySet().stream()
                 .allMatch(one -> one.getValue().isSameAs(contents.get(one.getKey())));
-    if (unchanged && byFile.size() == now.size()) {
+    if (unchanged && problems.isEmpty()) {
       return this;
     }
     byte[] trustedCas = TlsContents.read(files.trustedCas());
-    Map<String, TlsMaterial> valid = new HashMap<>(unchanged ? byFile : Map.of());
-    Map<String, String> byHost = new HashMap<>(unchanged ? fileByHost : Map.of());
+    Map<String, TlsMaterial> usable = new TreeMap<>();
+    Map<String, String> invalid = new TreeMap<>();
     now.forEach(
         (file, content) -> {
           String name = file.getFileName().toString();
-          if (valid.containsKey(name)) {
-            return;
-          }
+          TlsMaterial material = byFile.get(name);
           try {
-            TlsMaterial material =
-                TlsMaterial.parse(
-                    new TlsFiles(file, keyOf(file), files.trustedCas()),
-                    new TlsContents(content.chain(), content.key(), trustedCas),
-                    roles,
-                    self);
-            valid.put(name, material);
-            if (!name.equals(WITHOUT_NAME)) {
-              hosts(material.chain().get(0)).forEach(host -> byHost.put(host, name));
+            if (!unchanged || problems.containsKey(name)) {
+              material =
+                  TlsMaterial.parse(
+                      new TlsFiles(file, keyOf(file), files.trustedCas()),
+                      new TlsContents(content.chain(), content.key(), trustedCas),
+                      roles,
+                      self);
             }
-          } catch (IOException | CertificateParsingException e) {
-            if (!unchanged) {
-              LOG.warn("Skipping a certificate for further host names: {}", e.getMessage());
-            }
+          } catch (IOException e) {
+            invalid.put(name, String.valueOf(e.getMessage()));
+          }
+          if (material != null) {
+            usable.put(name, material);
           }
         });
-    return unchanged && valid.size() == byFile.size()
+    return unchanged && invalid.size() == problems.size()
         ? this
-        : new HostCertificates(now, valid, byHost);
+        : new HostCertificates(now, usable, fileByHost(usable), invalid);
+  }
+
+  private static Map<String, String> fileByHost(Map<String, TlsMaterial> byFile) {
+    Map<String, String> byHost = new HashMap<>();
+    byFile.forEach(
+        (name, material) -> {
+          if (!name.equals(WITHOUT_NAME)) {
+            hosts(material.chain().get(0)).forEach(host -> byHost.put(host, name));
+          }
+        });
+    return byHost;
+  }
+
+  /** Why the first invalid file is not used. */
+  Optional<String> problem() {
+    return problems.values().stream().findFirst();
   }
 
   private static Map<Path, Contents> contents(Path directory) {
@@ -141,13 +159,15 @@ final class HostCertificates {
         certificate.getFileName().toString().replaceAll("\\.crt$", ".key"));
   }
 
-  private static List<String> hosts(X509Certificate certificate)
-      throws CertificateParsingException {
-    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-    return names.stream()
-        .filter(name -> name.get(0).equals(DNS_NAME))
-        .map(name -> ((String) name.get(1)).toLowerCase(Locale.ROOT))
-        .toList();
+  private static List<String> hosts(X509Certificate certificate) {
+    try {
+      return certificate.getSubjectAlternativeNames().stream()
+          .filter(name -> name.get(0).equals(DNS_NAME))
+          .map(name -> ((String) name.get(1)).toLowerCase(Locale.ROOT))
+          .toList();
+    } catch (CertificateParsingException e) {
+      throw new IllegalStateException("its role was read from these names", e);
+    }
   }
 
   /** Finds a host by its name, or else by a wildcard for its first label. */
@@ -177,11 +197,8 @@ final class HostCertificates {
 
     Chooser(TlsMaterial own) {
       this.own = own;
-      try { // so that no wildcard takes the names of the node itself
-        hosts(own.chain().get(0)).forEach(host -> byHost.putIfAbsent(host, OWN));
-      } catch (CertificateParsingException e) {
-        throw new IllegalStateException("its role was read from these names", e);
-      }
+      // so that no wildcard takes the names of the node itself
+      hosts(own.chain().get(0)).forEach(host -> byHost.putIfAbsent(host, OWN));
     }
 
     @Override

@@ -91,8 +91,11 @@ public final class NodeTls implements AutoCloseable, PeerTls {
   private volatile ClientCertificates clients = ClientCertificates.NONE;
   private volatile long notAfterMillis;
 
-  /** The files in use; null while the latest ones are invalid. Used by the poller only. */
+  /** The files in use. Used by the poller only. */
   private TlsContents seen;
+
+  /** Why the node's own latest files are invalid. Used by the poller only. */
+  private Optional<String> ownProblem = Optional.empty();
 
   /** Used by the poller only. */
   private HostCertificates hosts;
@@ -181,36 +184,48 @@ public final class NodeTls implements AutoCloseable, PeerTls {
         .register(registry);
   }
 
+  /** A mistake in one kind of file does not keep the others from being used. */
   private void poll() {
+    Optional<String> ofClients = reloadClients();
+    reloadCertificates();
+    String why = ownProblem.or(() -> ofClients).or(hosts::problem).orElse(null);
+    if (why != null && !why.equals(problem)) {
+      failedReloads.increment();
+      LOG.error(
+          "Cannot use a new certificate file; the node's certificate in use expires {}: {}",
+          java.time.Instant.ofEpochMilli(notAfterMillis),
+          why);
+    }
+    problem = why; // last, so that observers also see the counters
+  }
+
+  /** Returns why the file is invalid, if it is. */
+  private Optional<String> reloadClients() {
     try {
       clients = clients.read(config.files());
+      return Optional.empty();
+    } catch (IOException | RuntimeException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void reloadCertificates() {
+    try {
       TlsContents now = TlsContents.of(config.files());
       HostCertificates hostsNow = hosts.read(config.files(), roles, self);
-      boolean isNew = seen == null || !now.isSameAs(seen) || hostsNow != hosts;
+      boolean isNew = ownProblem.isPresent() || !now.isSameAs(seen) || hostsNow != hosts;
       if (!isNew || !now.isSameAs(TlsContents.of(config.files()))) {
         return; // unchanged, or still being written
       }
       use(TlsMaterial.parse(config.files(), now, roles, self), hostsNow);
       seen = now;
       hosts = hostsNow;
-      reloads.increment(); // before the problem is cleared, so that observers see both
-      problem = null;
+      ownProblem = Optional.empty();
+      reloads.increment();
       LOG.info(
           "Reloaded certificates; they expire {}", java.time.Instant.ofEpochMilli(notAfterMillis));
     } catch (IOException | RuntimeException e) {
-      refuse(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private void refuse(String why) {
-    seen = null; // the same files may become valid later
-    if (!why.equals(problem)) {
-      failedReloads.increment();
-      problem = why;
-      LOG.error(
-          "Cannot use the new certificate files; keeping the certificate that expires {}: {}",
-          java.time.Instant.ofEpochMilli(notAfterMillis),
-          why);
+      ownProblem = Optional.of(String.valueOf(e.getMessage())); // they may become valid later
     }
   }
 

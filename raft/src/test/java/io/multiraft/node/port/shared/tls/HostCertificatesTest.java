@@ -72,6 +72,23 @@ class HostCertificatesTest {
   }
 
   @Test
+  void keepsCertificateWhoseRenewalIsInvalid() throws Exception {
+    Files.writeString(directory.resolve("host_names_c.crt"), node.getCertificatePathPEM());
+    Path key = Files.writeString(directory.resolve("host_names_c.key"), node.getPrivateKeyPEM());
+    HostCertificates valid = read(directory);
+    Files.writeString(key, "garbage");
+    HostCertificates kept = read(valid, directory);
+    assertThat(kept.isEmpty()).isFalse();
+    assertThat(kept.problem().orElseThrow()).contains("host_names_c.key");
+    assertThat(read(kept, directory)).isSameAs(kept);
+
+    Files.delete(directory.resolve("host_names_c.crt"));
+    HostCertificates removed = read(kept, directory);
+    assertThat(removed.isEmpty()).isTrue();
+    assertThat(removed.problem()).isEmpty();
+  }
+
+  @Test
   void wildcardStandsForOneLabel() {
     Map<String, String> files = Map.of("*.example.org", "any", "a.example.org", "exact");
     assertThat(HostCertificates.find(files, "A.example.org")).hasValue("exact");
