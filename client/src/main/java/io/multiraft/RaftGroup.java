@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
  * long apples = group.read(COUNT, "apples").join();
  * }</pre>
  *
- * <p>Thread-safe; no method blocks. Futures complete on the program's executor, by default the
- * common pool, so continuations may block. They fail with {@link
+ * <p>Thread-safe; no method blocks. Futures complete on the program's executor, by default on
+ * threads of the node or client, so continuations may block. They fail with {@link
  * io.multiraft.node.client.RaftClientException}, whose {@code kind()} tells whether a write may
  * have been applied, or with the {@link CommandRejectedException} of the handler. Cancelling a
  * future does not cancel the request.

@@ -25,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -96,6 +98,23 @@ class TypedGroupTest {
       group.add(get(member));
     }
     return group;
+  }
+
+  @Test
+  void blockedCommonPoolDoesNotHoldUpAClient() throws Exception {
+    start(1);
+    addGroup();
+    Semaphore mayReturn = new Semaphore(0);
+    int threads = ForkJoinPool.getCommonPoolParallelism();
+    for (int i = 0; i < threads; i++) {
+      ForkJoinPool.commonPool().execute(mayReturn::acquireUninterruptibly);
+    }
+    List<String> endpoints = List.of(members.get(0).endpoint());
+    try (RaftClient client = RaftClient.connect(ClientConfig.of(endpoints))) {
+      assertThat(get(client.group(1).write(ADD, "a"))).isEqualTo(1);
+    } finally {
+      mayReturn.release(threads);
+    }
   }
 
   @Test

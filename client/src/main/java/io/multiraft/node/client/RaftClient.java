@@ -2,6 +2,7 @@ package io.multiraft.node.client;
 
 import io.multiraft.RaftGroup;
 import io.multiraft.node.client.RaftClientException.Kind;
+import io.multiraft.node.client.typed.CallbackThreads;
 import io.multiraft.node.client.typed.Scheduler;
 import io.multiraft.node.client.typed.TypedGroup;
 import io.multiraft.node.port.HostPort;
@@ -11,11 +12,11 @@ import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.wire.MessageType;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.ScheduledFuture;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -70,7 +71,8 @@ public final class RaftClient implements AutoCloseable {
   private final Queue<Submission> submitted = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean drainScheduled = new AtomicBoolean();
   private final OutstandingRequests outstanding;
-  private final Future<?> sweeps;
+  private final ScheduledFuture<?> sweeps;
+  private CallbackThreads callbacks;
   private volatile boolean closed;
 
   private RaftClient(ClientConfig config, NodeTransport transport, boolean ownsTransport) {
@@ -98,10 +100,22 @@ public final class RaftClient implements AutoCloseable {
 
   /**
    * Returns a group whose state machine was made with {@code StateMachineBuilder}, for typed
-   * commands and queries. Its futures complete on the common pool.
+   * commands and queries. Its futures complete on threads of the client, where they may block.
    */
   public RaftGroup group(int groupId) {
-    return group(groupId, ForkJoinPool.commonPool());
+    return group(groupId, callbackThreads());
+  }
+
+  /** They end when they are idle, so a closed client can still complete its futures. */
+  private synchronized Executor callbackThreads() {
+    if (callbacks == null) {
+      callbacks = new CallbackThreads("raft-client-callback");
+      if (!closed) {
+        Future<?> checks = callbacks.watchFrom(loop);
+        sweeps.addListener(cancelled -> checks.cancel(false));
+      }
+    }
+    return callbacks;
   }
 
   /** Like {@link #group(int)}; futures complete on this executor. */

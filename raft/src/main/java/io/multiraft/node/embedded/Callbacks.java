@@ -1,5 +1,6 @@
 package io.multiraft.node.embedded;
 
+import io.multiraft.node.client.typed.CallbackThreads;
 import io.multiraft.node.group.loop.BatchingExecutor;
 import io.netty.channel.EventLoop;
 import java.util.List;
@@ -8,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +46,7 @@ public final class Callbacks implements Executor, AutoCloseable {
 
   /** Replaces own threads that are all blocked, for as long as this event loop runs. */
   public void watchFrom(EventLoop loop) {
-    ownThreads.ifPresent(
-        threads -> loop.scheduleWithFixedDelay(threads::replaceBlocked, 1, 1, TimeUnit.SECONDS));
+    ownThreads.ifPresent(threads -> threads.watchFrom(loop));
   }
 
   /**

@@ -1,5 +1,6 @@
-package io.multiraft.node.embedded;
+package io.multiraft.node.client.typed;
 
+import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -7,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * {@code join()}, another takes its place, so the awaited future can complete. If all are blocked
  * in other ways, they are replaced. Thread-safe.
  */
-final class CallbackThreads implements Executor {
+public final class CallbackThreads implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(CallbackThreads.class);
   static final int THREADS = Math.max(4, Runtime.getRuntime().availableProcessors());
 
@@ -42,7 +44,7 @@ final class CallbackThreads implements Executor {
   /**
    * @param name prefix of the thread names
    */
-  CallbackThreads(String name) {
+  public CallbackThreads(String name) {
     this.name = name;
     pool = new Pool(this::newThread);
   }
@@ -59,7 +61,12 @@ final class CallbackThreads implements Executor {
     pool.execute(task);
   }
 
-  /** Gives tasks that have waited since the last call to new threads; called periodically. */
+  /** Checks for blocked threads until the result is cancelled or the event loop ends. */
+  public Future<?> watchFrom(EventLoop loop) {
+    return loop.scheduleWithFixedDelay(this::replaceBlocked, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** Gives tasks that have waited since the last call to new threads. */
   synchronized void replaceBlocked() {
     Pool before = pool;
     blocked.removeIf(Pool::isTerminated);
@@ -78,7 +85,7 @@ final class CallbackThreads implements Executor {
   }
 
   /** Ends the threads after the tasks that are waiting. */
-  synchronized void shutdown() {
+  public synchronized void shutdown() {
     pool.shutdown();
   }
 

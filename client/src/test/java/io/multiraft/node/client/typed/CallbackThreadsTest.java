@@ -1,4 +1,4 @@
-package io.multiraft.node.embedded;
+package io.multiraft.node.client.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
