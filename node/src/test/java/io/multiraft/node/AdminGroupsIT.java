@@ -137,6 +137,21 @@ class AdminGroupsIT {
   }
 
   @Test
+  void memberThatKnowsNoMembersIsNoSurvivor() throws Exception {
+    String join =
+        """
+        {"uid": "uid-1", "name": "g", "namespace": "default", "deletionPolicy": "Delete",
+         "mode": "join", "serverId": 4, "members": []}""";
+    HttpResponse<String> created =
+        http.send(
+            request(4, "").PUT(HttpRequest.BodyPublishers.ofString(join)).build(),
+            HttpResponse.BodyHandlers.ofString());
+    assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+    String survivor = "{\"uid\": \"uid-1\", \"serverId\": 4, \"configurationIndex\": 0}";
+    assertProblem(post(4, "/survivor", survivor), 409, "not-a-member");
+  }
+
+  @Test
   void followerNamesLeader() throws Exception {
     HttpResponse<String> answer = post(follower, "/members", add(4, 0));
     if (answer.statusCode() == 200) {

@@ -128,6 +128,9 @@ final class MemberRoutes {
             (leader, failure) -> {
               if (failure != null) {
                 throw transferFailed(failure);
+              } else if (leader != target.orElse(leader)) {
+                throw new ProblemException(
+                    503, "transfer-failed", "server " + leader + " has become the leader instead");
               }
               return Reply.json(200, lookup.document(request.groupId()));
             });

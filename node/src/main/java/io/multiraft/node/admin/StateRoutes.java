@@ -74,8 +74,7 @@ final class StateRoutes {
     Documents.Survivor body = Documents.read(request.body(), Documents.Survivor.class);
     GroupStatus status = lookup.member(request.groupId(), body.uid()).status();
     boolean isDone =
-        status.serverId() == body.serverId()
-            && status.members().stream().allMatch(one -> one.serverId() == body.serverId());
+        status.members().size() == 1 && status.members().get(0).serverId() == body.serverId();
     if (status.serverId() != body.serverId()) {
       throw new ProblemException(
           409, "unknown-server", "this node's member is server " + status.serverId());
