@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Closes running calls whose client may no longer use the group: because the group has a new owner,
  * is closed to clients, no longer accepts the client or its certificate, or no longer has users,
- * whom such a certificate names. Checked for each message in both directions, and periodically for
- * idle calls.
+ * whom such a certificate names; and streams of a member that was removed. Checked for each message
+ * in both directions, and periodically for idle calls.
  */
 final class GroupCallGuard implements ServerInterceptor {
   /** Ends a running request: a refusal would tell the client that nothing was done. */
@@ -146,6 +146,9 @@ final class GroupCallGuard implements ServerInterceptor {
                 ? GroupRouter.groupClosed(group).getStatus()
                 : Status.FAILED_PRECONDITION.withDescription(
                     "group " + group.qualifiedName() + " now belongs to another RaftGroup"));
+      }
+      if (!isShort(getMethodDescriptor()) && group.isRemoved()) {
+        return Optional.of(GrpcStatus.STOPPED); // it would wait for changes in vain
       }
       if (userOnly && !group.store().auth().isEnabled() && !isDisablingAuth()) {
         return Optional.of(withoutUsers());

@@ -5,6 +5,7 @@ import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.kv.KeyValueStateMachine;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.ServerConfig;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,16 +40,17 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
 
   /**
    * A read barrier for calls that also work without a quorum: it never fails, and gives up soon.
-   * Without it, a follower may lack the last write until the next heartbeat.
+   * Without it, a follower may lack the last write until the next heartbeat. Completes with whether
+   * the member has caught up.
    */
-  CompletableFuture<Void> tryCatchUp() {
+  CompletableFuture<Boolean> tryCatchUp() {
     GroupStatus status = server.outline();
     return status.role() == Role.LEADER || status.leaderServerId().isEmpty()
-        ? CompletableFuture.completedFuture(null)
+        ? CompletableFuture.completedFuture(status.role() == Role.LEADER && status.caughtUp())
         : server
             .readBarrier()
-            .exceptionally(failure -> null)
-            .completeOnTimeout(null, CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
+            .handle((passed, failure) -> failure == null)
+            .completeOnTimeout(false, CATCH_UP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -70,6 +72,17 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
    */
   public boolean isClosed() {
     return GroupSpec.isClosed(server.outline().uid());
+  }
+
+  /** Whether the group has taken this member out. It gets no entries, and awaits its deletion. */
+  boolean isRemoved() {
+    GroupStatus status = server.outline();
+    for (ServerConfig member : status.members()) {
+      if (member.serverId() == status.serverId()) {
+        return false;
+      }
+    }
+    return status.serverId() <= status.highestServerId(); // else it is about to join
   }
 
   /** Returns {@code <group>.<namespace>}. */

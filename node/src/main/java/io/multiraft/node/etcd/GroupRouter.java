@@ -217,7 +217,7 @@ public final class GroupRouter implements ServerInterceptor {
     if (group.isClosed()) {
       throw groupClosed(group);
     }
-    if (group.server().outline().state() == GroupStatus.State.FAILED) {
+    if (group.server().outline().state() == GroupStatus.State.FAILED || group.isRemoved()) {
       throw new GroupNotHereException(GrpcStatus.STOPPED, group.qualifiedName());
     }
     servedGroups.add(group);

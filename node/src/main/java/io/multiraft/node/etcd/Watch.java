@@ -24,6 +24,8 @@ final class Watch {
 
   final long id;
   final long bytes;
+  final ByteString key;
+  final ByteString rangeEnd;
   final KeyRange range;
   final boolean fragments;
   final boolean notifiesProgress;
@@ -43,7 +45,9 @@ final class Watch {
   Watch(long id, WatchCreateRequest request) {
     this.id = id;
     this.bytes = bytes(request);
-    this.range = KeyRange.of(key(request), request.getRangeEnd());
+    this.key = key(request);
+    this.rangeEnd = request.getRangeEnd();
+    this.range = KeyRange.of(key, rangeEnd);
     this.fragments = hasFlag(request, FRAGMENT_FIELD);
     this.notifiesProgress = request.getProgressNotify();
     this.withPrevious = request.getPrevKv();

@@ -12,6 +12,7 @@ import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.etcd.transport.ReadBudget;
 import io.multiraft.node.etcd.transport.RequestMemoryLimit;
 import io.multiraft.node.etcd.transport.UnreadEvents;
+import io.multiraft.node.kv.AuthState;
 import io.multiraft.node.kv.Changes;
 import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KeyValueStateMachine;
@@ -49,6 +50,10 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
   private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
   private static final int MAX_MATCHES_PER_RUN = 20_000;
 
+  /** Clients then create their watches again, and learn which are refused. */
+  private static final Status ACCESS_CHANGED =
+      Status.UNAVAILABLE.withDescription("etcdserver: users or roles have changed; watch again");
+
   private final GroupEndpoint group;
   private final KeyValueStateMachine store;
   private final StoreListeners.Subscription subscription;
@@ -66,6 +71,11 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
   private final AtomicReference<Optional<Status>> end = new AtomicReference<>();
   private final AtomicBoolean running = new AtomicBoolean();
   private volatile boolean halfClosed;
+
+  /** Whether watches may have been allowed by users and roles that were out of date. */
+  private volatile boolean mayHaveLagged;
+
+  private AuthState checkedAuth;
 
   private final Map<Long, Watch> watches = new HashMap<>();
 
@@ -132,7 +142,13 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       end(Optional.of(GrpcStatus.of(e).getStatus()));
     }
     // else a watch could start before its client's last write at another member, and report that
-    group.tryCatchUp().thenRun(() -> client.request(1));
+    group
+        .tryCatchUp()
+        .thenAccept(
+            caughtUp -> {
+              mayHaveLagged = !caughtUp;
+              client.request(1);
+            });
   }
 
   @Override
@@ -314,7 +330,8 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
   private void create(WatchCreateRequest request) {
     long wanted = Watch.requestedId(request);
     KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
-    Optional<String> denied = WatchPermission.refusal(caller, store, request);
+    Optional<String> denied =
+        WatchPermission.refusal(caller, store, Watch.key(request), request.getRangeEnd());
     if (!request.getRangeEnd().isEmpty() && range.isEmpty()) {
       sender.refused("mvcc: watcher range is empty");
     } else if (request.getStartRevision() < 0) {
@@ -374,6 +391,10 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
     unsynced.remove(watch);
     try {
       Changes read = store.changes(watch.range, watch.nextRevision, WatchSender.RESPONSE_BYTES);
+      if (endIfAccessIsLost()) {
+        unsynced.add(watch);
+        return;
+      }
       List<KeyValue> wanted = read.changes().stream().filter(watch::wants).toList();
       watch.nextRevision = sender.events(watch, wanted, read.upToRevision()) + 1;
     } catch (KvException e) {
@@ -408,6 +429,9 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       }
       return;
     }
+    if (endIfAccessIsLost()) {
+      return;
+    }
     Map<Watch, List<KeyValue>> matches = WatchSet.newMatches();
     long upTo = synced.match(read.changes(), read.upToRevision(), MAX_MATCHES_PER_RUN, matches);
     for (Map.Entry<Watch, List<KeyValue>> match : matches.entrySet()) {
@@ -424,6 +448,25 @@ final class WatchStream implements KeyValueStateMachine.Listener, StreamObserver
       }
     }
     syncedNextRevision = subscription.nextRevision(upTo + 1);
+  }
+
+  /**
+   * Checks the watches again once a lagging member has other users or roles. Called after changes
+   * were read, which may be newer than those.
+   */
+  private boolean endIfAccessIsLost() {
+    AuthState auth = store.auth();
+    if (!mayHaveLagged || auth == checkedAuth) {
+      return false;
+    }
+    for (Watch watch : watches.values()) {
+      if (WatchPermission.refusal(caller, store, watch.key, watch.rangeEnd).isPresent()) {
+        end(Optional.of(ACCESS_CHANGED));
+        return true;
+      }
+    }
+    checkedAuth = auth;
+    return false;
   }
 
   /**

@@ -19,9 +19,11 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.multiraft.node.etcd.transport.ConnectionOrigin;
+import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.kv.AuthChange;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.port.tls.Identity;
+import io.multiraft.node.raft.ServerConfig;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -140,6 +142,18 @@ class GroupCallGuardTest {
 
   private RecordedCall<PutRequest, PutResponse> put() {
     return new RecordedCall<>(KVGrpc.getPutMethod()).send(PutRequest.getDefaultInstance());
+  }
+
+  @Test
+  void removedMemberEndsItsStreamsAndFinishesWrites() {
+    var watch =
+        new RecordedCall<>(WatchGrpc.getWatchMethod()).send(WatchRequest.getDefaultInstance());
+    var write = put().halfClose();
+    group.members = List.of(ServerConfig.voter(2, "127.0.0.1:2379", ""));
+    guard.closeRevokedCalls();
+    assertThat(watch.status).isEqualTo(GrpcStatus.STOPPED);
+    write.respond(PutResponse.getDefaultInstance());
+    assertThat(write.status.getCode()).isEqualTo(Status.Code.OK);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.StatusException;
+import io.multiraft.node.raft.ServerConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -187,6 +188,17 @@ class GroupRouterTest {
 
   private void chooseByHost(String authority) throws StatusException {
     chooser.selectGroup(Optional.empty(), Optional.empty(), Optional.of(authority));
+  }
+
+  @Test
+  void returnsUnavailableAtAMemberThatWasRemoved() {
+    groups.get(0).members = List.of(ServerConfig.voter(2, "127.0.0.1:2379", ""));
+    GroupRouter removed =
+        new GroupRouter(EtcdPort.resolver(groups), EtcdPort.CONFIG, EtcdPort.NO_OTHER_NODES);
+    assertThatThrownBy(
+            () -> removed.selectGroup(Optional.empty(), Optional.of("team-a"), Optional.empty()))
+        .isInstanceOf(GroupNotHereException.class)
+        .hasMessage(STOPPED);
   }
 
   /** Failed members are not in the table of groups after a restart. */

@@ -14,19 +14,23 @@ import io.etcd.jetcd.api.WatchProgressRequest;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.Context;
+import io.grpc.Status;
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.etcd.transport.ReadBudget;
 import io.multiraft.node.etcd.transport.RequestMemoryLimit;
 import io.multiraft.node.etcd.transport.StreamLimit;
 import io.multiraft.node.kv.KeyRange;
 import io.multiraft.node.kv.KvCommand;
+import io.multiraft.node.raft.Role;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WatchStreamTest {
@@ -122,6 +126,43 @@ class WatchStreamTest {
     create(stream, watchOf(ByteString.EMPTY).setRangeEnd(ByteString.copyFromUtf8("\0")));
 
     assertThat(answers).extracting(WatchResponse::getCancelReason).containsExactly("", "");
+  }
+
+  /** As after a restart, when the member has yet to learn that authentication is enabled. */
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false"})
+  void watchOfALaggingMemberIsCheckedAgain(boolean hasLeader, boolean isBehind) throws Exception {
+    group.role = Role.FOLLOWER;
+    group.leaderServerId = hasLeader ? OptionalInt.of(2) : OptionalInt.empty();
+    List<Status> ends = new ArrayList<>();
+    TestObserver<WatchResponse> client =
+        new TestObserver<>(answers::add) {
+          @Override
+          public void onError(Throwable failure) {
+            ends.add(Status.fromThrowable(failure));
+          }
+        };
+    Context.current().withValue(CallContext.CALLER, Caller.UNKNOWN).call(() -> open(client, KEY));
+    if (isBehind) {
+      client.setReady(false);
+      put();
+      put();
+      group.append(compaction(3).encode()).join(); // a watch falls behind with its stream
+      take(10);
+    }
+    answers.clear();
+    GroupUsers users = new GroupUsers(group);
+    users.enable();
+    PutRequest secret = PutRequest.newBuilder().setKey(KEY).build();
+    users.logIn("root").append(group.endpoint(), new KvCommand.Put(secret)).join();
+    client.setReady(true);
+    take(10);
+    assertThat(answers)
+        .as("as in etcd, a watch that was allowed goes on")
+        .hasSize(hasLeader ? 1 : 0);
+    assertThat(ends)
+        .extracting(Status::getCode)
+        .isEqualTo(hasLeader ? List.of() : List.of(Status.Code.UNAVAILABLE));
   }
 
   @Test
