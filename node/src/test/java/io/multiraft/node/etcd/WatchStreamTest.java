@@ -130,8 +130,9 @@ class WatchStreamTest {
 
   /** As after a restart, when the member has yet to learn that authentication is enabled. */
   @ParameterizedTest
-  @CsvSource({"false, false", "false, true", "true, false"})
-  void watchOfALaggingMemberIsCheckedAgain(boolean hasLeader, boolean isBehind) throws Exception {
+  @CsvSource({"false, 100", "false, 1", "false, 2", "true, 100"})
+  void watchOfALaggingMemberIsCheckedAgain(boolean hasLeader, int runsForOldEvents)
+      throws Exception {
     group.role = Role.FOLLOWER;
     group.leaderServerId = hasLeader ? OptionalInt.of(2) : OptionalInt.empty();
     List<Status> ends = new ArrayList<>();
@@ -142,20 +143,21 @@ class WatchStreamTest {
             ends.add(Status.fromThrowable(failure));
           }
         };
-    Context.current().withValue(CallContext.CALLER, Caller.UNKNOWN).call(() -> open(client, KEY));
-    if (isBehind) {
-      client.setReady(false);
-      put();
-      put();
-      group.append(compaction(3).encode()).join(); // a watch falls behind with its stream
-      take(10);
+    for (int i = 0; i < 5; i++) {
+      put(WatchSender.RESPONSE_BYTES);
     }
+    WatchStream stream =
+        Context.current()
+            .withValue(CallContext.CALLER, Caller.UNKNOWN)
+            .call(() -> open(client, OTHER));
+    stream.onNext(
+        WatchRequest.newBuilder().setCreateRequest(watchOf(KEY).setStartRevision(1)).build());
+    take(runsForOldEvents);
     answers.clear();
     GroupUsers users = new GroupUsers(group);
     users.enable();
     PutRequest secret = PutRequest.newBuilder().setKey(KEY).build();
     users.logIn("root").append(group.endpoint(), new KvCommand.Put(secret)).join();
-    client.setReady(true);
     take(10);
     assertThat(answers)
         .as("as in etcd, a watch that was allowed goes on")
