@@ -148,7 +148,7 @@ final class GroupCallGuard implements ServerInterceptor {
                     "group " + group.qualifiedName() + " now belongs to another RaftGroup"));
       }
       if (!isShort(getMethodDescriptor()) && group.isRemoved()) {
-        return Optional.of(GrpcStatus.STOPPED); // it would wait for changes in vain
+        return Optional.of(GrpcStatus.STOPPED); // a watch or a lock would wait in vain
       }
       if (userOnly && !group.store().auth().isEnabled() && !isDisablingAuth()) {
         return Optional.of(withoutUsers());

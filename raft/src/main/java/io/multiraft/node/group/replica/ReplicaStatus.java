@@ -7,6 +7,7 @@ import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.PeerStatus;
 import io.multiraft.node.raft.core.RaftConfig;
 import io.multiraft.node.raft.core.RaftCore;
@@ -286,10 +287,13 @@ final class ReplicaStatus {
 
   private MemberProgress progress(PeerStatus peer, long committed, boolean quiet) {
     boolean silent = !quiet && peer.silentNanos() >= 2 * raftConfig.electionTimeoutNanos();
+    boolean isEmptyLearner = // not voters, which would seem to lag after each election
+        peer.matchIndex() == 0
+            && progressConfig.server(peer.serverId()).filter(ServerConfig::isVoter).isEmpty();
     return new MemberProgress(
         peer.serverId(),
         !silent && isNodeResponding.test(peer.serverId()),
-        peer.matchIndex() > 0
+        !isEmptyLearner
             && committed - peer.matchIndex() <= raftConfig.limits().maxPromotionLagEntries(),
         peer.matchIndex());
   }
