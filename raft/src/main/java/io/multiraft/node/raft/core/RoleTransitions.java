@@ -1,5 +1,6 @@
 package io.multiraft.node.raft.core;
 
+import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.Role;
 
 /**
@@ -52,11 +53,24 @@ final class RoleTransitions {
 
   /** Returns whether this server may be the leader of this term. */
   boolean isCredibleLeader(int serverId, long term) {
-    boolean second =
-        term == state.term()
-            && state.leaderServerId() != Role.NO_LEADER
-            && state.leaderServerId() != serverId;
-    return !second && serverId != state.selfServerId();
+    if (serverId == state.selfServerId()) {
+      return false;
+    }
+    return term == state.term() && state.leaderServerId() != Role.NO_LEADER
+        ? state.leaderServerId() == serverId
+        : !wasRemoved(serverId);
+  }
+
+  /**
+   * Members that were given up by a recovery may return and elect a leader, whose log would replace
+   * what was committed since. NuRaft servers reuse the ids of removed members.
+   */
+  private boolean wasRemoved(int serverId) {
+    ClusterConfig config = state.membership().inForce();
+    return config.logIndex() > 0
+        && config.server(serverId).isEmpty()
+        && serverId <= config.highestServerId()
+        && !state.membership().hasNuRaftServer();
   }
 
   /** Follows the leader of this term or a later one. */

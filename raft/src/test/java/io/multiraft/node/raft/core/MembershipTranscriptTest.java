@@ -3,6 +3,7 @@ package io.multiraft.node.raft.core;
 import static io.multiraft.node.raft.core.Scenario.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.MembershipChange.AddLearner;
@@ -14,6 +15,7 @@ import io.multiraft.node.raft.MembershipChange.RemoveServer;
 import io.multiraft.node.raft.MembershipChange.SetPriority;
 import io.multiraft.node.raft.MembershipResult;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.core.RaftMessage.AppendRequest;
 import io.multiraft.node.raft.core.RaftMessage.AppendResponse;
 import io.multiraft.node.raft.core.RaftMessage.VoteRequest;
 import java.time.Duration;
@@ -394,6 +396,26 @@ class MembershipTranscriptTest {
         3 -> 1 vote? term 7, log 9/9
         1 -> 3 vote no, term 1
         """);
+  }
+
+  /** After a recovery, those that were given up may still be a majority of their configuration. */
+  @Test
+  void ignoresARemovedMemberThatLeadsALaterTerm() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    ClusterConfig before = s.core(3).config();
+    s.isolate(3);
+    s.change(1, new Remove(3));
+    s.deliverAll();
+    for (int member : List.of(1, 2)) {
+      s.inject(3, member, new AppendRequest(50, 7, 1, 1, 1, List.of()));
+      assertThat(s.offer(3, member, 7, new SnapshotMeta(90, 7, before)))
+          .isEqualTo(SnapshotVerdict.NO_ANSWER);
+      assertThat(s.core(member).leaderServerId()).isEqualTo(1);
+    }
+    assertThat(s.offer(4, 2, 7, new SnapshotMeta(90, 7, before)))
+        .as("a member that was added later")
+        .isEqualTo(SnapshotVerdict.ACCEPT);
   }
 
   @Test

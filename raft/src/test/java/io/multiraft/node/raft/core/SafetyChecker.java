@@ -280,7 +280,7 @@ final class SafetyChecker implements SimLog.Observer {
   void sent(SimMember member, Outgoing outgoing) {
     RaftMessage message = outgoing.message();
     require(
-        !(message instanceof NoAnswer),
+        !(message instanceof NoAnswer) || member.knowsAsRemoved(outgoing.toServerId()),
         "server %d takes server %d for broken",
         member.id(),
         outgoing.toServerId());

@@ -210,4 +210,10 @@ final class SimMember {
   int unanswered() {
     return unanswered.values().stream().mapToInt(Integer::intValue).sum();
   }
+
+  /** A leader that has removed itself may still send requests, which this member may ignore. */
+  boolean knowsAsRemoved(int serverId) {
+    return core().config().server(serverId).isEmpty()
+        && serverId <= core().config().highestServerId();
+  }
 }

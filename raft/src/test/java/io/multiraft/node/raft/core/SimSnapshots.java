@@ -128,7 +128,8 @@ final class SimSnapshots {
           SnapshotVerdict verdict =
               core.snapshotOffered(stream.leader.id(), stream.term, stream.snapshot.meta(), now);
           SafetyChecker.require(
-              verdict != SnapshotVerdict.NO_ANSWER, "a leader is taken for broken");
+              verdict != SnapshotVerdict.NO_ANSWER || follower.knowsAsRemoved(stream.leader.id()),
+              "a leader is taken for broken");
           if (verdict == SnapshotVerdict.ACCEPT) {
             if (chunksBehind > 0) {
               chunk(stream, chunksBehind - 1);
