@@ -68,11 +68,29 @@ final class WantedMembers {
       return ask.apply(member.endpoint()).thenApply(report -> newMember(member, report));
     }
     ServerConfig server = known.get();
-    if (member.node().isEmpty() && !member.endpoint().equals(server.endpoint())) {
-      return ask.apply(member.endpoint())
-          .thenApply(report -> sameNode(member.on(report.node()), server));
+    if (member.endpoint().equals(server.endpoint())) {
+      return CompletableFuture.completedFuture(sameNode(member, server));
     }
-    return CompletableFuture.completedFuture(sameNode(member, server));
+    CompletableFuture<RaftMember> located =
+        member.node().isPresent()
+            ? CompletableFuture.completedFuture(member)
+            : ask.apply(member.endpoint()).thenApply(report -> member.on(report.node()));
+    return located.thenCompose(found -> otherName(found, sameNode(found, server)));
+  }
+
+  /** The group keeps the endpoint that it has, so the node must still be there. */
+  private CompletableFuture<ServerConfig> otherName(RaftMember member, ServerConfig server) {
+    return ask.apply(server.endpoint())
+        .handle(
+            (report, failure) -> {
+              if (failure != null || !member.node().equals(Optional.of(report.node()))) {
+                throw refused(
+                    Refusal.OTHER_INCARNATION,
+                    "server %d does not answer at %s; a member at another address needs a new id"
+                        .formatted(server.serverId(), server.endpoint()));
+              }
+              return server;
+            });
   }
 
   private ServerConfig newMember(RaftMember member, GroupReport report) {

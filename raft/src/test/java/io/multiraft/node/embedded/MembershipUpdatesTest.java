@@ -22,6 +22,7 @@ import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.wire.GroupInfo;
 import io.multiraft.node.wire.ResultCode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,22 @@ class MembershipUpdatesTest {
     await(updates.start(leader, members(1, 3, 4)));
     assertThat(leader.servers.keySet()).containsExactly(1, 3, 4);
     assertThat(leader.servers.values()).allMatch(ServerConfig::isVoter);
+  }
+
+  @Test
+  void takesAnotherNameOfAMemberButNoOtherAddress() throws Exception {
+    List<RaftMember> renamed = members(1, 2);
+    renamed.add(RaftMember.of(3, "node-03:1"));
+    await(updates.start(leader, renamed));
+
+    MembershipUpdates afterMove =
+        new MembershipUpdates(
+            (endpoint, groupId) ->
+                endpoint.equals(endpoint(3))
+                    ? CompletableFuture.failedFuture(new IOException("refused"))
+                    : report(endpoint, groupId));
+    assertThatThrownBy(() -> await(afterMove.start(leader, renamed)))
+        .hasMessageContaining("server 3 does not answer at node-3:1");
   }
 
   @Test
