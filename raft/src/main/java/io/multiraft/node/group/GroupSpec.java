@@ -64,6 +64,7 @@ public record GroupSpec(
     check(!members.isEmpty() || mode == Mode.JOIN, "members must not be empty");
     check(members.size() <= MAX_MEMBERS, "members must be at most " + MAX_MEMBERS);
     check(mode == Mode.BOOTSTRAP || joinServerId > 0, "serverId is needed in mode join");
+    members = mode == Mode.JOIN ? newestOnEachNode(members) : members;
     checkUnique(members);
   }
 
@@ -122,6 +123,18 @@ public record GroupSpec(
   private static NodeRef nodeOf(ServerConfig member) {
     return NodeRef.fromAux(member.aux())
         .orElseThrow(() -> new IllegalArgumentException("member without node"));
+  }
+
+  /** A member whose disk was lost is still listed while its successor on that node catches up. */
+  private static List<ServerConfig> newestOnEachNode(List<ServerConfig> members) {
+    return members.stream()
+        .filter(member -> members.stream().noneMatch(other -> replaces(other, member)))
+        .toList();
+  }
+
+  private static boolean replaces(ServerConfig later, ServerConfig earlier) {
+    return later.serverId() > earlier.serverId()
+        && nodeOf(later).nodeId() == nodeOf(earlier).nodeId();
   }
 
   private static void checkUnique(List<ServerConfig> members) {

@@ -28,6 +28,14 @@ class GroupSpecTest {
   }
 
   @Test
+  void joinsAGroupThatIsReplacingAMemberOnItsNode() {
+    List<ServerConfig> members = List.of(member(1, 1), member(2, 2), member(3, 2));
+    assertThat(
+            new GroupSpec(1, "uid", "a", "b", "Delete", GroupSpec.Mode.JOIN, 4, members).members())
+        .containsExactly(member(1, 1), member(3, 2));
+  }
+
+  @Test
   void limitsTheLengthOfTexts() {
     assertThat(spec("~".repeat(253), member(2, 2)).name()).hasSize(253);
     assertThatIllegalArgumentException()
