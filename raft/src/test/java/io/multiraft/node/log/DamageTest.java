@@ -358,10 +358,6 @@ class DamageTest {
     assertThat(fatal.get(0)).hasMessageContaining(message);
   }
 
-  /**
-   * Writes a log with one entry in each batch and sync, first all entries of group 1, then of group
-   * 2 and so on, and cuts the power after the last one.
-   */
   @Test
   void refusesALogThatIsShorterThanAtTheLastStart() throws Exception {
     SimulatedFiles files = written();
@@ -381,6 +377,10 @@ class DamageTest {
     }
   }
 
+  /**
+   * Writes a log with one entry in each batch and sync, first all entries of group 1, then of group
+   * 2 and so on, and cuts the power after the last one.
+   */
   private SimulatedFiles written() throws Exception {
     SimulatedFiles files = new SimulatedFiles();
     NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1);

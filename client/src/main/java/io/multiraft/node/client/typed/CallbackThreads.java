@@ -9,6 +9,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
@@ -58,7 +59,15 @@ public final class CallbackThreads implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    pool.execute(task);
+    Pool current = pool;
+    try {
+      current.execute(task);
+    } catch (RejectedExecutionException e) {
+      if (current == pool) {
+        throw e;
+      }
+      pool.execute(task); // it has just been replaced
+    }
   }
 
   /** Checks for blocked threads until the result is cancelled or the event loop ends. */

@@ -56,9 +56,9 @@ public final class PeerLiveness {
     return endpoint;
   }
 
-  /** Where heartbeats go: to all endpoints while the node does not respond. */
+  /** Where heartbeats go: to all endpoints unless the node responds at one. */
   synchronized List<String> heartbeatEndpoints() {
-    return isResponding ? List.of(endpoint) : List.copyOf(groups.keySet());
+    return isResponding && answeredBoot != 0 ? List.of(endpoint) : List.copyOf(groups.keySet());
   }
 
   /** Records the endpoint at which the node has responded. */

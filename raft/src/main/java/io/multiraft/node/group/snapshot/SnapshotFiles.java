@@ -8,6 +8,7 @@ import io.multiraft.node.log.snapshot.SnapshotWriter;
 import io.multiraft.node.log.snapshot.StoredSnapshot;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.BufferedOutputStream;
+import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -114,7 +115,9 @@ final class SnapshotFiles {
 
   private long write(Task writing, String owner, SnapshotMeta meta, StateMachine.Snapshot snapshot)
       throws IOException {
-    try (SnapshotWriter writer = context.store().write(group.groupId(), owner, meta)) {
+    Closeable closing = () -> close(writing, snapshot);
+    try (closing;
+        SnapshotWriter writer = context.store().write(group.groupId(), owner, meta)) {
       OutputStream out = new BufferedOutputStream(whileRunning(writing, writer));
       writing.steps.incrementAndGet();
       try {
@@ -128,13 +131,15 @@ final class SnapshotFiles {
       }
       writer.commit();
       return writer.fileBytes();
-    } finally {
-      writing.steps.incrementAndGet();
-      if (stopped) {
-        writing.release(); // nobody would notice any more if it is stuck
-      }
-      snapshot.close();
     }
+  }
+
+  private void close(Task writing, StateMachine.Snapshot snapshot) {
+    writing.steps.incrementAndGet();
+    if (stopped) {
+      writing.release(); // nobody would notice any more if it is stuck
+    }
+    snapshot.close();
   }
 
   /** Aborts the write when the replica stops, which frees the permit for other groups. */

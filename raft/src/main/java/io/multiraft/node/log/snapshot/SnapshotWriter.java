@@ -23,7 +23,7 @@ public final class SnapshotWriter extends OutputStream {
   private long dataBytes;
   private boolean finished;
 
-  /** Thrown again by every later call: a {@link java.io.PrintWriter} swallows it. */
+  /** Fails every later call, too: a {@link java.io.PrintWriter} swallows it. */
   private IOException failure;
 
   SnapshotWriter(
@@ -122,7 +122,7 @@ public final class SnapshotWriter extends OutputStream {
 
   private void requireNoFailure() throws IOException {
     if (failure != null) {
-      throw failure;
+      throw new IOException(failure.getMessage(), failure); // one cannot suppress itself
     }
   }
 }

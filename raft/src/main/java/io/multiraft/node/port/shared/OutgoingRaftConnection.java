@@ -187,6 +187,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
       return;
     }
     if (certified.isPresent() && !certified.get().mayBe(hello.get().nodeId())) {
+      state = State.CONNECTING; // it answered the hello, so it is not a NuRaft server
       dialer.refuse(
           channel,
           "other-nodes-certificate",

@@ -7,7 +7,7 @@ import java.util.Objects;
  *
  * @param toServerId the receiver's server id
  * @param message the message; a {@link RaftMessage.NoAnswer} is not sent but tells the transport
- *     that the request with this correlation gets no response
+ *     that the request with this correlation is ignored
  */
 public record Outgoing(int toServerId, RaftMessage message) {
   public Outgoing {

@@ -278,8 +278,8 @@ public sealed interface RaftMessage {
       implements Response {}
 
   /**
-   * Leaves an invalid request unanswered. The transport closes the connection, as NuRaft servers
-   * expect.
+   * Ignores an invalid request. The transport refuses it, or closes the connection of a NuRaft
+   * server, which expects that.
    *
    * @param term always 0
    */

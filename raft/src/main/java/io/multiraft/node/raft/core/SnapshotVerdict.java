@@ -8,6 +8,6 @@ public enum SnapshotVerdict {
   ALREADY_HAVE,
   /** There is a later leader: drop the chunk. */
   STALE_TERM,
-  /** The request is invalid: leave it unanswered. */
+  /** The request is invalid: ignore it. */
   NO_ANSWER
 }

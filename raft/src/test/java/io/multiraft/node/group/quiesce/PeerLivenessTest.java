@@ -82,6 +82,8 @@ class PeerLivenessTest {
     node.retain("host:2");
     node.retain("other:2");
     node.retain("other:2");
+    assertThat(node.heartbeatEndpoints()).containsExactly("host:2", "other:2");
+    node.onResponse(5, SECOND);
     assertThat(node.heartbeatEndpoints()).containsExactly("host:2");
     node.checkResponses(since(HOUR));
     assertThat(node.heartbeatEndpoints()).containsExactly("host:2", "other:2");

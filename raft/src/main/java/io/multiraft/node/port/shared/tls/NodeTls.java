@@ -184,7 +184,7 @@ public final class NodeTls implements AutoCloseable, PeerTls {
         .register(registry);
   }
 
-  /** A mistake in one kind of file does not keep the others from being used. */
+  /** A mistake in another file does not keep the node's own certificate from being renewed. */
   private void poll() {
     Optional<String> ofClients = reloadClients();
     reloadCertificates();
