@@ -341,7 +341,7 @@ public final class RaftLauncher implements AutoCloseable {
             .map(GroupSpec::uid)
             .or(() -> groups.status(groupId).map(GroupStatus::uid));
     if (uid.isEmpty()) {
-      return CompletableFuture.completedFuture(null);
+      return groups.awaitChange(groupId); // an earlier removal may not be durable
     }
     return groups
         .remove(groupId, uid.get(), OptionalInt.empty())

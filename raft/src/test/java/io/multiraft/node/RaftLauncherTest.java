@@ -9,7 +9,16 @@ import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.group.StateMachineFactory;
+import io.multiraft.node.log.Batch;
+import io.multiraft.node.log.NodeLog;
+import io.multiraft.node.log.NodeLogConfig;
+import io.multiraft.node.log.file.NioFileLayer;
+import io.multiraft.node.log.file.NodeIdentity;
+import io.multiraft.node.log.record.LifecycleRecord.GroupFailed;
+import io.multiraft.node.port.HostPort;
 import io.multiraft.node.raft.ServerConfig;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -33,6 +42,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@link RaftLauncher} with real sockets and disks. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -293,7 +304,6 @@ class RaftLauncherTest {
   /** Never compacts. */
   private static final class MemoryStorage implements LogStorage {
     private final CompletableFuture<Void> opened;
-    private final CompletableFuture<Void> opening = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final List<byte[]> entries = new ArrayList<>();
     private volatile Optional<Contents> contents = Optional.empty();
@@ -305,7 +315,6 @@ class RaftLauncherTest {
 
     @Override
     public Optional<Contents> open() {
-      opening.complete(null);
       opened.join();
       return contents;
     }
@@ -324,30 +333,99 @@ class RaftLauncherTest {
     }
   }
 
+  private CompletableFuture<RaftServer> addOnFirstNode(LogStorage storage) {
+    GroupOptions options = GroupOptions.of(1).withLogStorage(storage);
+    return nodes.get(1).addGroup(1, id -> new CounterMachine(), nodes.members(), options);
+  }
+
+  /** As the admin API does. */
+  private void createOtherGroupOnFirstNode() throws Exception {
+    RaftLauncher first = nodes.get(1);
+    List<ServerConfig> alone = List.of(nodes.members().get(0).on(first.self()).toServerConfig());
+    get(first.groups().add(List.of(GroupSpec.bootstrap(1, "other", "other", "default", alone))));
+  }
+
   @Test
   void failedAdditionLeavesTheStorageOfAGroupThatWasCreatedMeanwhile() throws Exception {
     start(config -> config);
     nodes.stop(2);
-    RaftLauncher first = nodes.get(1);
     MemoryStorage storage = new MemoryStorage(CompletableFuture.completedFuture(null));
-    CompletableFuture<RaftServer> added =
-        first.addGroup(
-            1,
-            id -> new CounterMachine(),
-            nodes.members(),
-            GroupOptions.of(1).withLogStorage(storage));
-    get(storage.opening);
-    List<ServerConfig> alone = List.of(nodes.members().get(0).on(first.self()).toServerConfig());
-    GroupSpec spec =
-        new GroupSpec(1, "other", "other", "default", "Retain", GroupSpec.Mode.BOOTSTRAP, 0, alone);
-    get(first.groups().add(List.of(spec)));
+    CompletableFuture<RaftServer> added;
+    int port = HostPort.parseWithHost(nodes.endpoint(2)).port();
+    try (ServerSocket second = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      second.setSoTimeout(60_000);
+      added = addOnFirstNode(storage);
+      second.accept().close(); // it asks the other nodes once its storage is open
+    }
+    createOtherGroupOnFirstNode();
     nodes.start(2);
     assertRefused(added, Refusal.OTHER_UID);
+    assertThat(append(1, 1, "a")).isEqualTo("1");
+    assertThat(storage.contents).isPresent();
     assertThat(storage.closed).isNotDone();
-    get(first.getServer(1).orElseThrow().append(new byte[1]));
+    assertRefused(addOnFirstNode(storage), Refusal.RUNS_ALREADY);
+  }
+
+  @Test
+  void refusesTheStorageOfAGroupThatWasCreatedWhileItOpened() throws Exception {
+    start(config -> config);
+    CompletableFuture<Void> mayOpen = new CompletableFuture<>();
+    MemoryStorage storage = new MemoryStorage(mayOpen);
+    CompletableFuture<RaftServer> added = addOnFirstNode(storage);
+    createOtherGroupOnFirstNode();
+    mayOpen.complete(null);
+    assertRefused(added, Refusal.OTHER_STORAGE);
+    get(storage.closed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void groupWhoseOnlyRemainingMemberHasFailedIsNotStartedAgain(boolean beforeItsStart)
+      throws Exception {
+    start(config -> config);
+    nodes.addGroup(1, id -> new CounterMachine());
+    if (beforeItsStart) {
+      nodes.stop(3);
+      recordFailure(3);
+      nodes.start(3);
+    } else {
+      get(nodes.get(3).groups().stop());
+    }
+    for (int id : List.of(1, 2)) {
+      nodes.stop(id);
+      Files.move(directory.resolve("node-" + id), directory.resolve("lost-" + id));
+      nodes.start(id);
+    }
     assertRefused(
-        first.addGroup(1, id -> new CounterMachine(), nodes.members(), GroupOptions.of(1)),
-        Refusal.RUNS_ALREADY);
+        nodes.get(1).addGroup(1, id -> new CounterMachine(), nodes.members(), GroupOptions.of(1)),
+        Refusal.OTHER_INCARNATION);
+  }
+
+  private void recordFailure(int nodeId) throws Exception {
+    Path data = directory.resolve("node-" + nodeId);
+    NioFileLayer files = new NioFileLayer();
+    try (NodeIdentity identity = NodeIdentity.open(files, data, nodeId);
+        NodeLog log = NodeLog.open(files, data, NodeLogConfig.of(identity), failure -> {})) {
+      CompletableFuture<Void> durable = new CompletableFuture<>();
+      Batch batch =
+          new Batch(Runnable::run).add(new GroupFailed(1, Optional.empty(), "", "a test"));
+      batch.onDurable(() -> durable.complete(null));
+      log.submit(batch);
+      get(durable);
+    }
+  }
+
+  @Test
+  void repeatedRemovalOnAClosedNodeFailsAgain() throws Exception {
+    start(config -> config);
+    nodes.addGroup(1, id -> new CounterMachine());
+    nodes.stop(1);
+    nodes.start(1);
+    RaftLauncher closed = nodes.get(1);
+    nodes.stop(1);
+    for (int call = 0; call < 2; call++) {
+      assertThatThrownBy(() -> get(closed.removeGroup(1))).hasMessageContaining("was closed");
+    }
   }
 
   @Test

@@ -86,15 +86,13 @@ final class EmbeddedGroupStarter {
     Optional<RecoveredState.Group> onDisk = Optional.ofNullable(registry.waiting(groupId));
     if (registry.running(groupId) != null
         || onDisk.filter(group -> !CustomLogStorages.hasCustomLog(group.creation())).isPresent()) {
-      return CompletableFuture.failedFuture(
-          new RefusedException(
-              Refusal.OTHER_STORAGE, "group " + groupId + " keeps its log with the node"));
+      return CompletableFuture.failedFuture(usesNodeLog(groupId));
     }
     String owner = onDisk.map(group -> group.creation().uid()).orElse(uid);
     return CompletableFuture.runAsync(
         () -> {
           try {
-            customLogs.register(
+            register(
                 groupId, CustomLogStorage.open(storage.get(), groupId, owner, onDisk.isPresent()));
           } catch (IOException e) {
             throw new CompletionException(
@@ -103,6 +101,22 @@ final class EmbeddedGroupStarter {
         },
         task ->
             new DefaultThreadFactory("open-log-of-group-" + groupId, true).newThread(task).start());
+  }
+
+  /** A group that the admin API has created meanwhile has recorded that it uses the node's log. */
+  private void register(int groupId, CustomLogStorage log) {
+    synchronized (registry) {
+      if (registry.running(groupId) != null || registry.changeInProgress(groupId) != null) {
+        log.close();
+        throw usesNodeLog(groupId);
+      }
+      customLogs.register(groupId, log);
+    }
+  }
+
+  private static RefusedException usesNodeLog(int groupId) {
+    return new RefusedException(
+        Refusal.OTHER_STORAGE, "group " + groupId + " keeps its log with the node");
   }
 
   private CompletableFuture<Void> resumeOrCreate(

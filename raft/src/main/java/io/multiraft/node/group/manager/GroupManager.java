@@ -100,6 +100,7 @@ public final class GroupManager {
                   "Group {} has failed on this node and must be removed: {}",
                   failed.groupId(),
                   failed.reason());
+              starter.addFailed(failed);
               feed().changed(failed.groupId());
             });
     log.onPinnedSegment(this::unpinSegment);
@@ -199,6 +200,17 @@ public final class GroupManager {
       return CompletableFuture.failedFuture(failure.get());
     }
     return embeddedStarter.start(groupId, uid, storage, newGroup);
+  }
+
+  /** Completes when the group's pending change, if any, is durable; fails if the node has ended. */
+  public CompletableFuture<Void> awaitChange(int groupId) {
+    synchronized (registry) {
+      if (registry.failure().isPresent()) {
+        return CompletableFuture.failedFuture(registry.failure().get());
+      }
+      CompletableFuture<Void> change = registry.changeInProgress(groupId);
+      return change == null ? CompletableFuture.completedFuture(null) : change.copy();
+    }
   }
 
   /** The group's state machine can be made now: if the group waits for it, it begins to run. */

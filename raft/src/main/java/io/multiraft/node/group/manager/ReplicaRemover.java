@@ -144,10 +144,8 @@ final class ReplicaRemover {
         batch.add(removed);
       }
       boolean ended = group != null && registry.removeRunning(group);
-      if (ended) {
-        dispatcher.deregister(groupId);
-      }
       if (ended || wasFailed) {
+        dispatcher.deregister(groupId);
         context.feed().removed(groupId, uid);
       }
     }

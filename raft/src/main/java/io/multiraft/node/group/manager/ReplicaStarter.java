@@ -68,7 +68,15 @@ final class ReplicaStarter {
 
   private void addWaiting(RecoveredState.Group group) {
     registry.addWaiting(group);
-    dispatcher.register(group.creation().groupId(), new UnstartedReplica(StoredSpec.of(group)));
+    dispatcher.register(
+        group.creation().groupId(), new UnstartedReplica(Optional.of(StoredSpec.of(group))));
+  }
+
+  /** Lets a replica that had failed before the start answer for its group. */
+  void addFailed(GroupFailed failed) {
+    dispatcher.register(
+        failed.groupId(),
+        new UnstartedReplica(failed.creation().map(made -> StoredSpec.of(made, made.uid()))));
   }
 
   void restart(RecoveredState.Group recovered) {

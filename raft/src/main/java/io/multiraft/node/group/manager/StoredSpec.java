@@ -13,10 +13,13 @@ final class StoredSpec {
 
   /** The spec of a group on disk. */
   static GroupSpec of(RecoveredState.Group recovered) {
-    GroupCreated made = recovered.creation();
+    return of(recovered.creation(), recovered.ownerUid());
+  }
+
+  static GroupSpec of(GroupCreated made, String ownerUid) {
     return new GroupSpec(
         made.groupId(),
-        recovered.ownerUid(),
+        ownerUid,
         made.name(),
         made.namespace(),
         made.deletionPolicy(),

@@ -54,7 +54,7 @@ final class ClientQueries {
   /** Responds now or later. */
   void answer(RequestFrame request, Responder responder) {
     if (request.type() == MessageType.GROUP_INFO_REQUEST) {
-      responder.respond(info(request));
+      responder.respond(info(request, core.leaderServerId()));
     } else if (request.entries().size() != 1
         || request.entries().get(0).type() != EntryType.APP_LOG) {
       responder.drop();
@@ -78,14 +78,13 @@ final class ClientQueries {
             });
   }
 
-  private ResponseFrame info(RequestFrame request) {
-    int leader = core.leaderServerId();
+  ResponseFrame info(RequestFrame request, int leader) {
     GroupInfo info =
         new GroupInfo(
             leader == Role.NO_LEADER ? OptionalInt.empty() : OptionalInt.of(leader),
             core.config(),
             spec.starters());
-    boolean leads = core.role() == Role.LEADER;
+    boolean leads = leader != Role.NO_LEADER && core.role() == Role.LEADER;
     return ResponseFrame.to(request, group.serverId(), core.term(), core.commitIndex() + 1, leads)
         .withContext(info.toBytes());
   }

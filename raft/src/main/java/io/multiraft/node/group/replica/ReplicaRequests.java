@@ -8,7 +8,9 @@ import io.multiraft.node.group.nuraft.NuRaftFlags;
 import io.multiraft.node.port.shared.RaftCaller;
 import io.multiraft.node.port.shared.RaftGroupDispatcher;
 import io.multiraft.node.port.shared.Responder;
+import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.core.Prefetched;
+import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
@@ -64,7 +66,14 @@ final class ReplicaRequests implements RaftGroupDispatcher.Handler {
 
   private void dispatch(RequestFrame request, RaftCaller caller, Responder responder) {
     if (stopped.isPresent()) {
-      responder.respond(ResponseFrame.refusal(request, stopped.get()));
+      // A group whose member has only failed or stopped must not be started a second time.
+      boolean reports =
+          request.type() == MessageType.GROUP_INFO_REQUEST
+              && stopped.get().equals(ResultCode.UNKNOWN_GROUP);
+      responder.respond(
+          reports
+              ? clientQueries.info(request, Role.NO_LEADER)
+              : ResponseFrame.refusal(request, stopped.get()));
       return;
     }
     if (!request.isExtended()) {
