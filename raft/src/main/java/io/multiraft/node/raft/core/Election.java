@@ -311,7 +311,7 @@ final class Election {
             // A NuRaft server takes a denial for a live leader, so accept any log from it.
             && (isNuRaft
                 || (isUpToDate(request.lastLogTerm(), request.lastLogIndex())
-                    && !wouldSplitVotes(request)));
+                    && !wouldSplitVotes(fromServerId, request)));
     long nextIndex = accepted ? state.log().lastIndex() + 1 : denial(fromServerId, request);
     return new PreVoteResponse(
         request.correlation(),
@@ -322,10 +322,12 @@ final class Election {
 
   /**
    * Whether the sender would campaign in a term in which this member is a candidate already. This
-   * member's vote request is on its way there.
+   * member's vote request is on its way there, if it knows the sender as a voter.
    */
-  private boolean wouldSplitVotes(PreVoteRequest request) {
-    return state.role() == Role.CANDIDATE && request.term() < state.term();
+  private boolean wouldSplitVotes(int fromServerId, PreVoteRequest request) {
+    return state.role() == Role.CANDIDATE
+        && request.term() < state.term()
+        && state.membership().isVoter(fromServerId);
   }
 
   /** A member that has not joined yet knows no other server, so any of them may be one. */

@@ -56,6 +56,15 @@ class SimulationTest {
   }
 
   /**
+   * A candidate that could not win denied every pre-vote of a voter that it did not know, which so
+   * never learnt its term.
+   */
+  @Test
+  void candidateDoesNotHoldUpAVoterThatItDoesNotKnow() {
+    new Simulation(17_353, null).run();
+  }
+
+  /**
    * A leader that removed itself while the last other voter could not take over told nobody, and
    * the others waited for it as long as its node answered.
    */
