@@ -56,9 +56,8 @@ final class RoleTransitions {
     if (serverId == state.selfServerId()) {
       return false;
     }
-    return term == state.term() && state.leaderServerId() != Role.NO_LEADER
-        ? state.leaderServerId() == serverId
-        : !wasRemoved(serverId);
+    boolean isKnown = term == state.term() && state.leaderServerId() != Role.NO_LEADER;
+    return isKnown ? state.leaderServerId() == serverId : !wasRemoved(serverId);
   }
 
   /**
