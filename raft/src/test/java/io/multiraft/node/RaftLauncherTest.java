@@ -320,7 +320,7 @@ class RaftLauncherTest {
     }
 
     @Override
-    public void write(Batch batch) {
+    public void write(LogStorage.Batch batch) {
       entries.subList((int) batch.appendFromIndex() - 1, entries.size()).clear();
       entries.addAll(batch.entries());
       contents = Optional.of(new Contents(batch.state(), 1, entries));
