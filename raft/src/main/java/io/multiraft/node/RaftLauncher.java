@@ -341,7 +341,13 @@ public final class RaftLauncher implements AutoCloseable {
             .map(GroupSpec::uid)
             .or(() -> groups.status(groupId).map(GroupStatus::uid));
     if (uid.isEmpty()) {
-      return groups.awaitChange(groupId); // an earlier removal may not be durable
+      return groups
+          .awaitChange(groupId) // an earlier removal, or a creation, may not be durable yet
+          .thenCompose(
+              over ->
+                  groups.status(groupId).isPresent()
+                      ? removeNow(groupId)
+                      : CompletableFuture.completedFuture(null));
     }
     return groups
         .remove(groupId, uid.get(), OptionalInt.empty())

@@ -12,8 +12,10 @@ import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.log.Batch;
 import io.multiraft.node.log.NodeLog;
 import io.multiraft.node.log.NodeLogConfig;
+import io.multiraft.node.log.RecoveredState;
 import io.multiraft.node.log.file.NioFileLayer;
 import io.multiraft.node.log.file.NodeIdentity;
+import io.multiraft.node.log.record.LifecycleRecord.GroupCreated;
 import io.multiraft.node.log.record.LifecycleRecord.GroupFailed;
 import io.multiraft.node.port.HostPort;
 import io.multiraft.node.raft.ServerConfig;
@@ -375,7 +377,7 @@ class RaftLauncherTest {
     createOtherGroupOnFirstNode();
     mayOpen.complete(null);
     assertRefused(added, Refusal.OTHER_STORAGE);
-    get(storage.closed);
+    assertThat(storage.closed).isDone();
   }
 
   @ParameterizedTest
@@ -406,9 +408,10 @@ class RaftLauncherTest {
     NioFileLayer files = new NioFileLayer();
     try (NodeIdentity identity = NodeIdentity.open(files, data, nodeId);
         NodeLog log = NodeLog.open(files, data, NodeLogConfig.of(identity), failure -> {})) {
+      Optional<GroupCreated> creation =
+          log.recovered().groups().stream().map(RecoveredState.Group::creation).findFirst();
       CompletableFuture<Void> durable = new CompletableFuture<>();
-      Batch batch =
-          new Batch(Runnable::run).add(new GroupFailed(1, Optional.empty(), "", "a test"));
+      Batch batch = new Batch(Runnable::run).add(new GroupFailed(1, creation, "", "a test"));
       batch.onDurable(() -> durable.complete(null));
       log.submit(batch);
       get(durable);
@@ -482,6 +485,7 @@ class RaftLauncherTest {
         };
     CompletableFuture<Void> removed = first.removeGroup(1);
     get(closing);
+    assertThat(first.removeGroup(1)).as("repeated").isNotDone();
     get(first.removeGroup(2)); // began later
     assertThat(removed).isNotDone();
     mayClose.complete(null);

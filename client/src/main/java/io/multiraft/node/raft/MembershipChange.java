@@ -28,8 +28,8 @@ public sealed interface MembershipChange {
 
   /**
    * Adds a member as NuRaft servers do: it has almost the whole log already, may vote at once, and
-   * may reuse the id of a former member. But a member that still knows this id as removed, or on
-   * another node or disk, ignores the new one, and catches up only under another leader.
+   * may reuse the id of a former member. But a member that has missed this change ignores a leader
+   * whose id is not above all that it knows, and catches up only under another.
    *
    * @param server the member, voter or learner
    */

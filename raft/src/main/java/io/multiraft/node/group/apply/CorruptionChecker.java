@@ -90,9 +90,11 @@ public final class CorruptionChecker {
   /** Handles a report that this replica differs from the majority. */
   public void onMismatchReport(RequestFrame frame, Responder responder) {
     StateDiffersRequest request = StateDiffersRequest.from(frame);
+    // Members that a recovery has given up may have a history of their own.
+    boolean isMember = core.config().server(frame.sourceId()).isPresent();
     Optional<WindowHash> differing =
         window(request.firstIndex(), request.lastIndex())
-            .filter(known -> known.hash() != request.majorityHash());
+            .filter(known -> isMember && known.hash() != request.majorityHash());
     responder.respond(
         StateDiffersRequest.answer(frame, serverId, core.term(), differing.isPresent()));
     differing.ifPresent(own -> reportDivergence(own, request.majorityHash()));

@@ -106,12 +106,13 @@ final class EmbeddedGroupStarter {
   /** A group that the admin API has created meanwhile has recorded that it uses the node's log. */
   private void register(int groupId, CustomLogStorage log) {
     synchronized (registry) {
-      if (registry.running(groupId) != null || registry.changeInProgress(groupId) != null) {
-        log.close();
-        throw usesNodeLog(groupId);
+      if (registry.running(groupId) == null && registry.changeInProgress(groupId) == null) {
+        customLogs.register(groupId, log);
+        return;
       }
-      customLogs.register(groupId, log);
     }
+    CustomLogStorages.discard(log).join();
+    throw usesNodeLog(groupId);
   }
 
   private static RefusedException usesNodeLog(int groupId) {

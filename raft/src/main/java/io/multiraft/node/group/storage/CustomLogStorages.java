@@ -43,12 +43,14 @@ public final class CustomLogStorages {
     return Optional.ofNullable(byGroup.get(groupId));
   }
 
-  /** Closes a log that is no longer used; completes when it is closed, or hangs. */
+  /** Closes a log that is no longer used, like {@link #discard}. */
   public CompletableFuture<Void> release(int groupId) {
     CustomLogStorage log = byGroup.remove(groupId);
-    if (log == null) {
-      return CompletableFuture.completedFuture(null);
-    }
+    return log == null ? CompletableFuture.completedFuture(null) : discard(log);
+  }
+
+  /** Completes when the log is closed, or hangs. */
+  public static CompletableFuture<Void> discard(CustomLogStorage log) {
     log.close();
     return log.whenClosed().completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }

@@ -2,6 +2,8 @@ package io.multiraft.node.raft.core;
 
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.Role;
+import io.multiraft.node.raft.ServerConfig;
+import java.util.stream.Stream;
 
 /**
  * Changes the term and the {@link Role} of a member (Raft, figure 4). {@link Election} decides when
@@ -68,8 +70,16 @@ final class RoleTransitions {
     ClusterConfig config = state.membership().inForce();
     return config.logIndex() > 0
         && config.server(serverId).isEmpty()
-        && serverId <= config.highestServerId()
+        && (serverId <= config.highestServerId() || isOnlyVoter())
         && !state.membership().hasNuRaftServer();
+  }
+
+  /** Then no member can have been added without this one, whatever its id. */
+  private boolean isOnlyVoter() {
+    return Stream.of(state.membership().inForce(), state.membership().latest())
+        .flatMap(config -> config.servers().stream())
+        .filter(ServerConfig::isVoter)
+        .allMatch(voter -> voter.serverId() == state.selfServerId());
   }
 
   /** Follows the leader of this term or a later one. */

@@ -418,6 +418,15 @@ class MembershipTranscriptTest {
         .isEqualTo(SnapshotVerdict.ACCEPT);
   }
 
+  /** A survivor that lagged does not know the members that the others had added. */
+  @Test
+  void onlyVoterIgnoresALeaderThatItNeverKnew() {
+    Scenario s = Scenario.of(1);
+    s.elect(1);
+    assertThat(s.offer(4, 1, 7, new SnapshotMeta(90, 7, s.core(1).config())))
+        .isEqualTo(SnapshotVerdict.NO_ANSWER);
+  }
+
   @Test
   void removedLeaderTransfersLeadershipAndStepsDown() {
     Scenario s = Scenario.of(3);
