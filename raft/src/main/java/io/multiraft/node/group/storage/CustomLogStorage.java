@@ -244,8 +244,4 @@ public final class CustomLogStorage implements MemberLog {
   CompletableFuture<Void> whenClosed() {
     return writer.whenClosed();
   }
-
-  void awaitClosed(long nanos) {
-    writer.awaitClosed(nanos);
-  }
 }

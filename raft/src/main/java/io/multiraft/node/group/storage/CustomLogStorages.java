@@ -8,13 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Custom log storages by group. The group's creation record notes whether it has one: the group
  * must never run on another log, which would lack its votes. Thread-safe.
  */
 public final class CustomLogStorages {
+  private static final Logger LOG = LoggerFactory.getLogger(CustomLogStorages.class);
   private static final String MARK = "+OWN_LOG";
   private static final int CLOSE_TIMEOUT_SECONDS = 10;
 
@@ -64,10 +69,17 @@ public final class CustomLogStorages {
    * Closes all storages, and waits this long for all together, so that they can be opened again.
    */
   public void close(long timeoutNanos) {
-    long deadlineNanos = System.nanoTime() + timeoutNanos;
     List<CustomLogStorage> all = List.copyOf(byGroup.values());
     byGroup.clear();
     all.forEach(CustomLogStorage::close);
-    all.forEach(log -> log.awaitClosed(deadlineNanos - System.nanoTime()));
+    try {
+      CompletableFuture.allOf(
+              all.stream().map(CustomLogStorage::whenClosed).toArray(CompletableFuture[]::new))
+          .get(timeoutNanos, TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.warn("Timed out closing a custom log storage");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

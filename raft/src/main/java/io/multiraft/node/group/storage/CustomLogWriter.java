@@ -9,15 +9,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the batches of one group to a storage, in order, on a thread that ends when idle. Batches
  * that arrive during a write are merged. Thread-safe.
  */
 final class CustomLogWriter {
-  private static final Logger LOG = LoggerFactory.getLogger(CustomLogWriter.class);
   private final LogStorage storage;
   private final ThreadPoolExecutor thread;
   private LogStorage.Batch waiting;
@@ -131,16 +128,5 @@ final class CustomLogWriter {
   /** Completes when the storage is closed. */
   CompletableFuture<Void> whenClosed() {
     return storageClosed.copy();
-  }
-
-  /** Waits until the storage is closed, up to a timeout. */
-  void awaitClosed(long nanos) {
-    try {
-      if (!thread.awaitTermination(nanos, TimeUnit.NANOSECONDS)) {
-        LOG.warn("Timed out closing a custom log storage");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }
