@@ -132,8 +132,14 @@ class HostNamesTest {
   }
 
   @Test
-  void skipsInvalidHostNameCertificate() throws Exception {
-    Files.writeString(cluster.tlsDirectory(1).resolve("host_names_0.crt"), "no certificate");
+  void keepsHostNameCertificateUntilItsInvalidFileIsDeleted() throws Exception {
+    Path invalid = cluster.tlsDirectory(1).resolve("host_names_0.crt");
+    Files.writeString(invalid, "no certificate");
+    write("host_names_2", "team-c.default");
+    Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> verifies("team-c.default"));
+    assertThat(verifies("team-a.default")).isTrue();
+
+    Files.delete(invalid);
     Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> !verifies("team-a.default"));
     assertThat(verifies("team-b.default")).isTrue();
   }
