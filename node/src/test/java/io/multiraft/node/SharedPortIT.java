@@ -153,8 +153,10 @@ class SharedPortIT {
     try (RawPeer peer = peer()) {
       // server 1 of the group is on node 1, but another node claims to be it
       peer.hello(2, UUID.randomUUID(), 1);
-      peer.send(vote(1).extended(5, 1));
-      assertThat(peer.receive()).isNull();
+      for (int request = 1; request <= 2; request++) { // other groups share the connection
+        peer.send(vote(1).extended(5, request));
+        assertThat(peer.receive().resultCode()).isEqualTo(ResultCode.FORBIDDEN);
+      }
     }
     try (RawPeer peer = peer()) {
       peer.send(vote(1).extended(5)); // without a hello
