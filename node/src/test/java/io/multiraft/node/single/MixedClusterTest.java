@@ -375,15 +375,20 @@ class MixedClusterTest {
     wire.close();
   }
 
-  /** It lags more than a new voter may, and its log store may not support our log packs. */
-  @Test
-  void promotesLaggingNuRaftServerOnceCaughtUp() throws Exception {
+  private Single leaderWithLongLog() throws Exception {
     Single first = single(1);
     until("ours leads itself", first::leads);
     get(
         first
             .server()
             .appendBatch(IntStream.range(0, 3_000).mapToObj(MixedClusterTest::payload).toList()));
+    return first;
+  }
+
+  /** It lags more than a new voter may, and its log store may not support our log packs. */
+  @Test
+  void promotesLaggingNuRaftServerOnceCaughtUp() throws Exception {
+    Single first = leaderWithLongLog();
     NuRaftServer second = old(2, options().waitsForJoin());
     try (Wire wire = new Wire(first.endpoint)) {
       assertThat(wire.addServer(second.asServer())).isZero();
@@ -395,12 +400,7 @@ class MixedClusterTest {
 
   @Test
   void joinerThatHasDiedDoesNotKeepTheVoteFromTheNext() throws Exception {
-    Single first = single(1);
-    until("ours leads itself", first::leads);
-    get(
-        first
-            .server()
-            .appendBatch(IntStream.range(0, 3_000).mapToObj(MixedClusterTest::payload).toList()));
+    Single first = leaderWithLongLog();
     var dead = io.multiraft.node.raft.ServerConfig.voter(2, "127.0.0.1:" + FreePorts.next(), "");
     get(
         first

@@ -1,6 +1,5 @@
 package io.multiraft.node.port.shared;
 
-import io.multiraft.node.port.PeerMeta;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.Role;
@@ -163,7 +162,7 @@ final class IncomingRaftConnection extends ChannelInboundHandlerAdapter {
   private void warnMissingMeta(RequestFrame request) {
     if (request.type() == MessageType.JOIN_CLUSTER_REQUEST
         && request.meta() != null
-        && peering.meta() == PeerMeta.NONE) {
+        && !peering.hasMeta()) {
       LOG.warn(
           "NuRaft server {} asks this one to join, with metadata of its application. If it also"
               + " expects metadata in responses, set LauncherConfig.withOldPeerMeta; otherwise it"

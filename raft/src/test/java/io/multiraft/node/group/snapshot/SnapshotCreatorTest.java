@@ -969,6 +969,10 @@ class SnapshotCreatorTest {
     assertThat(keptFromIndex).isEqualTo(51);
   }
 
+  private List<Boolean> tryBothPermits() {
+    return List.of(permits.tryAcquire(), writers.tryAcquire());
+  }
+
   @Test
   void stateMachineThatIsStuckWritingReleasesItsPermits() {
     List<Boolean> free = new ArrayList<>();
@@ -979,9 +983,9 @@ class SnapshotCreatorTest {
             creator.expire(nowNanos += 2 * WorkerPools.STUCK_NANOS);
           }
           creator.expire(nowNanos += WorkerPools.STUCK_NANOS);
-          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+          free.addAll(tryBothPermits());
           creator.expire(++nowNanos);
-          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+          free.addAll(tryBothPermits());
         };
     commit(3);
     settle();
@@ -999,7 +1003,7 @@ class SnapshotCreatorTest {
         () -> {
           creator.expire(nowNanos);
           creator.expire(nowNanos + WorkerPools.STUCK_NANOS + 1);
-          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+          free.addAll(tryBothPermits());
         };
     commit(3);
     settle();
@@ -1014,7 +1018,7 @@ class SnapshotCreatorTest {
     writing =
         out -> {
           creator.stop();
-          free.addAll(List.of(permits.tryAcquire(), writers.tryAcquire()));
+          free.addAll(tryBothPermits());
         };
     commit(3);
     settle();

@@ -42,7 +42,7 @@ final class HostCertificates {
   private static final int MAX_FILES = 256;
   private static final int DNS_NAME = 2;
 
-  static final HostCertificates NONE = new HostCertificates(Map.of(), Map.of(), Map.of(), Map.of());
+  static final HostCertificates NONE = new HostCertificates(Map.of(), Map.of(), Map.of());
 
   private record Contents(byte[] chain, byte[] key) {
     boolean isSameAs(Contents other) {
@@ -52,19 +52,14 @@ final class HostCertificates {
 
   private final Map<Path, Contents> contents;
   private final Map<String, TlsMaterial> byFile;
-  private final Map<String, String> fileByHost;
 
   /** Why each invalid file is not used. */
   private final Map<String, String> problems;
 
   private HostCertificates(
-      Map<Path, Contents> contents,
-      Map<String, TlsMaterial> byFile,
-      Map<String, String> fileByHost,
-      Map<String, String> problems) {
+      Map<Path, Contents> contents, Map<String, TlsMaterial> byFile, Map<String, String> problems) {
     this.contents = contents;
     this.byFile = byFile;
-    this.fileByHost = fileByHost;
     this.problems = problems;
   }
 
@@ -108,10 +103,10 @@ final class HostCertificates {
         });
     return unchanged && invalid.size() == problems.size()
         ? this
-        : new HostCertificates(now, usable, fileByHost(usable), invalid);
+        : new HostCertificates(now, usable, invalid);
   }
 
-  private static Map<String, String> fileByHost(Map<String, TlsMaterial> byFile) {
+  private Map<String, String> fileByHost() {
     Map<String, String> byHost = new HashMap<>();
     byFile.forEach(
         (name, material) -> {
@@ -193,7 +188,7 @@ final class HostCertificates {
     private static final String OWN = "own";
 
     private final TlsMaterial own;
-    private final Map<String, String> byHost = new HashMap<>(fileByHost);
+    private final Map<String, String> byHost = fileByHost();
 
     Chooser(TlsMaterial own) {
       this.own = own;
