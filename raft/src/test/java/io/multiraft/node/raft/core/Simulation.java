@@ -23,7 +23,14 @@ import java.util.stream.IntStream;
 final class Simulation {
   private static final long MILLI = SimProfile.MILLI;
   private static final long CHAOS_NANOS = 4_500 * MILLI;
-  private static final long HEAL_NANOS = 3_000 * MILLI;
+
+  /**
+   * A leader waits 16 election timeouts before it repeats entries that were lost unnoticed. If they
+   * demote it, a voter of priority 0 may wait for 8 timeouts of up to twice the length. Clocks are
+   * up to 30 % slow.
+   */
+  private static final long HEAL_NANOS = 4_700 * MILLI;
+
   private static final long MAX_IDLE_NANOS = 800 * MILLI;
 
   private final SimWorld world;
