@@ -15,10 +15,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -165,6 +169,29 @@ class AdminGroupsIT {
     } else {
       assertProblem(answer, 409, "stale-configuration");
     }
+  }
+
+  @Test
+  void transferFailsIfAnotherMemberBecomesLeader() throws Exception {
+    cluster.stop(follower);
+    String body = "{\"uid\": \"uid-1\", \"serverId\": " + follower + "}";
+    FutureTask<HttpResponse<String>> answer = new FutureTask<>(() -> postToLeader("/leader", body));
+    new Thread(answer).start();
+    Awaitility.await("the transfer")
+        .pollInterval(Duration.ofMillis(5))
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> answer.isDone() || isTransferring(cluster.awaitLeader(GROUP)));
+    cluster.handOver(GROUP, follower % 3 + 1);
+    assertProblem(answer.get(60, TimeUnit.SECONDS), 503, "transfer-failed");
+  }
+
+  /** A transfer to the leader itself has no effect, but is refused during another one. */
+  private boolean isTransferring(int node) {
+    return cluster
+        .member(node, GROUP)
+        .transferLeadership(OptionalInt.of(node))
+        .handle((next, failure) -> failure != null)
+        .join();
   }
 
   @Test
