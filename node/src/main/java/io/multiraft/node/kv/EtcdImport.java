@@ -49,8 +49,9 @@ public final class EtcdImport {
    * @throws IOException if the file is damaged, or has something that a group cannot store
    */
   public static void convert(StateImporter.SourceFile file, OutputStream out) throws IOException {
+    BoltReader database = BoltReader.open(file);
     verifyChecksum(file);
-    EtcdImport source = new EtcdImport(BoltReader.open(file));
+    EtcdImport source = new EtcdImport(database);
     source.readMeta();
     source.readAuth();
     source.readLeases();
@@ -62,10 +63,10 @@ public final class EtcdImport {
     }
   }
 
-  /** A snapshot ends with its SHA-256; a database from a data directory has none. */
+  /** A database from a data directory has only whole sectors; in a snapshot its SHA-256 follows. */
   private static void verifyChecksum(StateImporter.SourceFile file) throws IOException {
-    long end = file.size() - EtcdSnapshot.CHECKSUM_BYTES;
-    if (end % EtcdSnapshot.SECTOR_BYTES != 0) {
+    long end = file.size() - file.size() % EtcdSnapshot.SECTOR_BYTES;
+    if (end == file.size()) {
       return;
     }
     MessageDigest checksum = EtcdSnapshot.newChecksum();

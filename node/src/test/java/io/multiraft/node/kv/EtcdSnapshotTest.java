@@ -17,6 +17,7 @@ import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.User;
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.bolt.BoltContent;
 import io.multiraft.node.bolt.BoltEntry;
 import io.multiraft.node.bolt.BoltWriter;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +33,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store survives the way into a snapshot file of etcd and back. */
@@ -62,6 +65,14 @@ class EtcdSnapshotTest {
         OutputStream out = Files.newOutputStream(file)) {
       snapshot.writeTo(out);
       assertThat(Files.size(file)).isEqualTo(snapshot.fileBytes());
+    }
+    return file;
+  }
+
+  private Path write(BoltContent content) throws IOException {
+    Path file = directory.resolve("database");
+    try (OutputStream out = Files.newOutputStream(file)) {
+      BoltWriter.plan(content).writeTo(out);
     }
     return file;
   }
@@ -121,8 +132,8 @@ class EtcdSnapshotTest {
             .setModRevision(3)
             .setVersion(1)
             .build();
-    BoltWriter database =
-        BoltWriter.plan(
+    Path file =
+        write(
             buckets -> {
               buckets.add(
                   "key",
@@ -137,10 +148,6 @@ class EtcdSnapshotTest {
                               "finishedCompactRev".getBytes(StandardCharsets.US_ASCII),
                               EtcdRevision.encode(4, 0, false))));
             });
-    Path file = directory.resolve("forgotten");
-    try (OutputStream out = Files.newOutputStream(file)) {
-      database.writeTo(out);
-    }
     KeyValueStateMachine store = EtcdFile.read(file);
     assertThat(store.revision()).isEqualTo(4);
     assertThat(store.range(RangeRequest.newBuilder().setKey(version.getKey()).build()).getKvsList())
@@ -192,8 +199,8 @@ class EtcdSnapshotTest {
   @Test
   void importedUserWithAnEmptyHashCanGetAPassword() throws Exception {
     User user = User.newBuilder().setName(ByteString.copyFromUtf8("ann")).build();
-    BoltWriter database =
-        BoltWriter.plan(
+    Path file =
+        write(
             buckets -> {
               buckets.add(
                   "authUsers",
@@ -203,10 +210,6 @@ class EtcdSnapshotTest {
               buckets.add("key", entries -> {});
               buckets.add("meta", entries -> {});
             });
-    Path file = directory.resolve("users");
-    try (OutputStream out = Files.newOutputStream(file)) {
-      database.writeTo(out);
-    }
     KeyValueStateMachine store = EtcdFile.read(file);
     change(
         store,
@@ -261,6 +264,30 @@ class EtcdSnapshotTest {
     assertThatThrownBy(() -> EtcdFile.read(file))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("truncated");
+  }
+
+  /** Pages behind the damage need not show it: in etcd's files, a large value is often last. */
+  @ParameterizedTest
+  @CsvSource({"-1, truncated", "1, checksum"})
+  void refusesSnapshotThatLostOrGainedAByte(int more, String cause) throws Exception {
+    Path file = write(new KeyValueStateMachine());
+    byte[] bytes = Files.readAllBytes(file);
+    int checksum = bytes.length - EtcdSnapshot.CHECKSUM_BYTES;
+    byte[] changed = Arrays.copyOf(bytes, bytes.length + more);
+    System.arraycopy(
+        bytes, checksum - 2, changed, checksum - 2 + more, bytes.length - checksum + 2);
+    Files.write(file, changed);
+    assertThatThrownBy(() -> EtcdFile.read(file))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(cause);
+  }
+
+  @Test
+  void ignoresBytesAfterTheChecksum() throws Exception {
+    KeyValueStateMachine machine = new KeyValueStateMachine();
+    put(machine, "a", ByteString.copyFromUtf8("value"));
+    Path file = Files.writeString(write(machine), "\n", StandardOpenOption.APPEND);
+    assertThat(EtcdFile.read(file).hash(0)).isEqualTo(machine.hash(0));
   }
 
   /** A database from a data directory has no checksum, so anything may be in it. */
