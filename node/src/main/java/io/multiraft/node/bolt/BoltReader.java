@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Reads the buckets of a database file. The file is not trusted: a damaged one fails with an
@@ -97,16 +98,30 @@ public final class BoltReader {
     return meta.pages * meta.pageBytes;
   }
 
+  /** Whether there is such a bucket, empty or not. */
+  public boolean contains(String bucket) throws IOException {
+    return findBucket(bucket).isPresent();
+  }
+
   /** Visits the entries of a bucket in ascending order of their keys; none if it is missing. */
   public void forEach(String bucket, Visitor visitor) throws IOException {
+    Optional<ByteBuffer> header = findBucket(bucket);
+    if (header.isPresent()) {
+      walkBucket(header.get(), visitor);
+    }
+  }
+
+  private Optional<ByteBuffer> findBucket(String bucket) throws IOException {
     byte[] name = bucket.getBytes(StandardCharsets.UTF_8);
+    ByteBuffer[] header = new ByteBuffer[1];
     new Walk(
             (key, value, flags) -> {
               if ((flags & BoltFormat.BUCKET_ELEMENT) != 0 && Arrays.equals(key, name)) {
-                walkBucket(value, visitor);
+                header[0] = value;
               }
             })
         .page(meta.rootPage, 0);
+    return Optional.ofNullable(header[0]);
   }
 
   private void walkBucket(ByteBuffer header, Visitor visitor) throws IOException {

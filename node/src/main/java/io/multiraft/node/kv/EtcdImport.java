@@ -51,6 +51,9 @@ public final class EtcdImport {
   public static void convert(StateImporter.SourceFile file, OutputStream out) throws IOException {
     BoltReader database = BoltReader.open(file);
     verifyChecksum(file);
+    if (!database.contains("key")) {
+      throw new IOException("not an etcd database file: it has no bucket 'key'");
+    }
     EtcdImport source = new EtcdImport(database);
     source.readMeta();
     source.readAuth();

@@ -290,6 +290,14 @@ class EtcdSnapshotTest {
     assertThat(EtcdFile.read(file).hash(0)).isEqualTo(machine.hash(0));
   }
 
+  @Test
+  void refusesDatabaseOfAnotherProgram() throws Exception {
+    Path file = write(buckets -> buckets.add("logs", entries -> {}));
+    assertThatThrownBy(() -> EtcdFile.read(file))
+        .isInstanceOf(IOException.class)
+        .hasMessage("not an etcd database file: it has no bucket 'key'");
+  }
+
   /** A database from a data directory has no checksum, so anything may be in it. */
   @Test
   void readingAnyDatabaseEnds() throws Exception {
