@@ -2,6 +2,7 @@ package io.multiraft.node.kv;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.TextFormat;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.Role;
 import io.multiraft.node.StateImporter;
@@ -27,6 +28,9 @@ import java.util.TreeMap;
  */
 public final class EtcdImport {
   private static final int BUFFER_BYTES = 1 << 18;
+
+  /** How much of a key an error shows. */
+  private static final int SHOWN_KEY_BYTES = 200;
 
   private final BoltReader database;
   private final NavigableMap<Long, EtcdLease> leases = new TreeMap<>();
@@ -233,17 +237,23 @@ public final class EtcdImport {
     database.forEach(
         "key",
         (key, value) -> {
-          if (value.length > StoreSnapshotWriter.MAX_RECORD_BYTES) {
-            throw new IOException(
-                "a key with its value has %d bytes, more than the limit of %d"
-                    .formatted(value.length, KvRequests.MAX_REQUEST_BYTES));
-          }
           EtcdRevision at = EtcdRevision.decode(key);
           KeyValue version = parse(value);
+          if (value.length > StoreSnapshotWriter.MAX_RECORD_BYTES) {
+            throw tooLarge(version.getKey(), at, value.length);
+          }
           if (!version.getKey().isEmpty()) { // empty for a revision that etcdutl has made up
             visitor.accept(at, version);
           }
         });
+  }
+
+  private static IOException tooLarge(ByteString key, EtcdRevision at, int bytes) {
+    String shown = TextFormat.escapeBytes(key.substring(0, Math.min(key.size(), SHOWN_KEY_BYTES)));
+    return new IOException(
+        ("the key '%s' with its value of revision %d has %d bytes, more than the limit of %d:"
+                + " delete or shrink it in etcd, compact, and save a new snapshot")
+            .formatted(shown, at.main(), bytes, KvRequests.MAX_REQUEST_BYTES));
   }
 
   private static KeyValue parse(byte[] value) throws IOException {

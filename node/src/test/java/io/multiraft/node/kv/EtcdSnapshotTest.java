@@ -298,6 +298,22 @@ class EtcdSnapshotTest {
         .hasMessage("not an etcd database file: it has no bucket 'key'");
   }
 
+  @Test
+  void namesTheKeyThatIsTooLarge() throws Exception {
+    byte[] version =
+        KeyValue.newBuilder()
+            .setKey(ByteString.copyFromUtf8("/large\n" + "x".repeat(2 << 20)))
+            .build()
+            .toByteArray();
+    BoltEntry entry = BoltEntry.of(EtcdRevision.encode(7, 0, false), version);
+    Path file = write(buckets -> buckets.add("key", entries -> entries.accept(entry)));
+    assertThatThrownBy(() -> EtcdFile.read(file))
+        .isInstanceOf(IOException.class)
+        .message()
+        .hasSizeLessThan(1_000)
+        .contains("'/large\\nx", "revision 7", "compact");
+  }
+
   /** A database from a data directory has no checksum, so anything may be in it. */
   @Test
   void readingAnyDatabaseEnds() throws Exception {
