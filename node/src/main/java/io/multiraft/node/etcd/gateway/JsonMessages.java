@@ -19,6 +19,8 @@ import io.netty.buffer.ByteBufOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,12 +63,15 @@ final class JsonMessages {
   static List<DynamicMessage> parse(byte[] body, Descriptor type) throws StatusException {
     List<DynamicMessage> messages = new ArrayList<>();
     try {
-      for (String object : split(new String(body, StandardCharsets.UTF_8), type)) {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+      for (String object : split(text, type)) {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         PARSER.merge(object, message);
         messages.add(message.build());
       }
       return messages;
+    } catch (CharacterCodingException e) {
+      throw invalid("the request is not in UTF-8");
     } catch (JsonProcessingException e) {
       throw invalid(e.getOriginalMessage());
     } catch (InvalidProtocolBufferException e) {
@@ -88,15 +93,18 @@ final class JsonMessages {
           throw new InvalidProtocolBufferException("the request must be an object");
         }
         int start = (int) parser.currentTokenLocation().getCharOffset();
-        checkNumbers(parser, type);
+        checkFields(parser, type);
         objects.add(text.substring(start, (int) parser.currentLocation().getCharOffset()));
       }
     }
     return objects;
   }
 
-  /** Reads to the end of the current object, and refuses numbers that are too long. */
-  private static void checkNumbers(JsonParser parser, Descriptor type) throws IOException {
+  /**
+   * Reads to the end of the current object, and refuses values that JsonFormat would misread or
+   * take too long for.
+   */
+  private static void checkFields(JsonParser parser, Descriptor type) throws IOException {
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
       Optional<FieldDescriptor> field = findField(type, parser.currentName());
       parser.nextToken();
@@ -121,12 +129,19 @@ final class JsonMessages {
         checkValue(parser, field);
       }
     } else if (parser.isExpectedStartObjectToken() && field.getJavaType() == JavaType.MESSAGE) {
-      checkNumbers(parser, field.getMessageType());
+      checkFields(parser, field.getMessageType());
     } else if (isNumber(field) && parser.getTextLength() > MAX_NUMBER_CHARS) {
-      throw new InvalidProtocolBufferException("the value of " + field.getName() + " is too long");
+      throw invalidValue(field, "is too long");
+    } else if (field.getJavaType() == JavaType.STRING
+        && !StandardCharsets.UTF_8.newEncoder().canEncode(parser.getText())) {
+      throw invalidValue(field, "has an unpaired surrogate");
     } else {
       parser.skipChildren();
     }
+  }
+
+  private static InvalidProtocolBufferException invalidValue(FieldDescriptor field, String why) {
+    return new InvalidProtocolBufferException("the value of " + field.getName() + " " + why);
   }
 
   private static boolean isNumber(FieldDescriptor field) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
+import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.StatusException;
@@ -58,12 +59,29 @@ class JsonMessagesTest {
         .hasMessageContaining("uint64 value");
   }
 
+  /** Otherwise passwords that differ only in such bytes are equal. */
+  @Test
+  void refusesBodyThatIsNotUtf8() {
+    byte[] body = "{\"password\":\"p\u00e4ss\"}".getBytes(StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> JsonMessages.parse(body, AuthUserAddRequest.getDescriptor()))
+        .hasMessage("INVALID_ARGUMENT: invalid JSON: the request is not in UTF-8");
+  }
+
+  @Test
+  void refusesUnpairedSurrogates() throws Exception {
+    Descriptor type = AuthUserAddRequest.getDescriptor();
+    assertThatThrownBy(() -> parse("{'password':'p\\udce4ss'}", type))
+        .hasMessageEndingWith("the value of password has an unpaired surrogate");
+    ByteString pair = parse("{'name':'\\ud83d\\ude00'}", type).get(0).toByteString();
+    assertThat(AuthUserAddRequest.parseFrom(pair).getName()).isEqualTo(Character.toString(0x1F600));
+  }
+
   @Test
   void acceptsNumbersAndBase64ThatLooksLikeOne() throws Exception {
     String digits = "1".repeat(400);
     String json =
         "{'key':'#','unknown':{'limit':'#'},'limit':1e3,'revision':'-9223372036854775808',"
-            + "'sort_order':'DESCEND','max_mod_revision':null}";
+            + "'sort_order':'DESCEND','max_mod_revision':null,'range_end':null}";
     ByteString parsed =
         parse(json.replace("#", digits), RangeRequest.getDescriptor()).get(0).toByteString();
     RangeRequest request = RangeRequest.parseFrom(parsed);
