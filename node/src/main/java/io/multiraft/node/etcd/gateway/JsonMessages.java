@@ -135,6 +135,9 @@ final class JsonMessages {
     } else if (field.getJavaType() == JavaType.STRING
         && !StandardCharsets.UTF_8.newEncoder().canEncode(parser.getText())) {
       throw invalidValue(field, "has an unpaired surrogate");
+    } else if (field.getJavaType() == JavaType.BYTE_STRING
+        && (parser.currentToken().isNumeric() || parser.currentToken().isBoolean())) {
+      throw invalidValue(field, "must be a base64 string");
     } else {
       parser.skipChildren();
     }

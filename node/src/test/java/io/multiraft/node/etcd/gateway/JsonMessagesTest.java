@@ -76,6 +76,14 @@ class JsonMessagesTest {
     assertThat(AuthUserAddRequest.parseFrom(pair).getName()).isEqualTo(Character.toString(0x1F600));
   }
 
+  /** These are also valid base64, of other bytes than the client means. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1234", "true"})
+  void refusesBytesThatAreNoString(String value) {
+    assertThatThrownBy(() -> parse("{'value':" + value + "}", PutRequest.getDescriptor()))
+        .hasMessage("INVALID_ARGUMENT: invalid JSON: the value of value must be a base64 string");
+  }
+
   @Test
   void acceptsNumbersAndBase64ThatLooksLikeOne() throws Exception {
     String digits = "1".repeat(400);
