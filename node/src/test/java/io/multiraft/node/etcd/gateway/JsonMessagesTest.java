@@ -9,6 +9,7 @@ import com.google.protobuf.DynamicMessage;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.StatusException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -82,6 +83,13 @@ class JsonMessagesTest {
   void refusesBytesThatAreNoString(String value) {
     assertThatThrownBy(() -> parse("{'value':" + value + "}", PutRequest.getDescriptor()))
         .hasMessage("INVALID_ARGUMENT: invalid JSON: the value of value must be a base64 string");
+  }
+
+  @Test
+  void refusesDuplicateFields() {
+    String json = "{'compare':[{'key':'YQ=='}],'compare':[{'key':'Yg=='}]}";
+    assertThatThrownBy(() -> parse(json, TxnRequest.getDescriptor()))
+        .hasMessage("INVALID_ARGUMENT: invalid JSON: Duplicate field 'compare'");
   }
 
   @Test
