@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.group.AddResult;
 import io.multiraft.node.group.GroupSpec;
+import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.group.manager.GroupRestore;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.TrustedProxies;
@@ -41,6 +42,12 @@ class RestorationCrashTest {
 
   private static MultiraftNode start(SimulatedFiles files, CompletableFuture<Throwable> fatal)
       throws IOException {
+    return start(files, groupId -> new CounterMachine(), fatal);
+  }
+
+  static MultiraftNode start(
+      SimulatedFiles files, StateMachineFactory stateMachines, CompletableFuture<Throwable> fatal)
+      throws IOException {
     NodeConfig config =
         new NodeConfig(
             DIRECTORY,
@@ -63,19 +70,20 @@ class RestorationCrashTest {
             PortLimits.DEFAULT);
     return MultiraftNode.start(
         config,
-        groupId -> new CounterMachine(),
+        stateMachines,
         NodeServices.of(Protocols.none()),
         NodeThreads.named(),
         fatal::complete,
         files);
   }
 
-  private static GroupSpec spec(MultiraftNode node, int groupId) {
+  static GroupSpec spec(MultiraftNode node, int groupId) {
     ServerConfig alone = ServerConfig.voter(1, "127.0.0.1:1", node.self().toAux());
     return GroupSpec.bootstrap(groupId, "uid-" + groupId, "g", "default", List.of(alone));
   }
 
-  private static byte[] backup() throws Exception {
+  /** Has the commands a, b and c. */
+  static byte[] backup() throws Exception {
     MultiraftNode node = start(new SimulatedFiles(), new CompletableFuture<>());
     try {
       node.groups().add(List.of(spec(node, 1))).get(30, TimeUnit.SECONDS);

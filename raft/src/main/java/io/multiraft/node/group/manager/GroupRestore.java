@@ -121,7 +121,7 @@ public final class GroupRestore implements AutoCloseable {
 
   /** Writes the first snapshot of the new group with the state from the received file. */
   private SnapshotMeta writeFirstSnapshot() throws IOException {
-    try (StateMachine machine = stateMachines.create(spec.groupId());
+    try (StateMachine machine = openTrial();
         FileLayer.OpenFile file = received.openRaw()) {
       if (machine instanceof StateImporter importer) {
         StateImporter.SourceFile source = source(file);
@@ -131,6 +131,19 @@ public final class GroupRestore implements AutoCloseable {
       }
     }
     return copyBackup();
+  }
+
+  /**
+   * Creates an empty state machine. One with a state on disk may be closed only once it is open.
+   */
+  private StateMachine openTrial() throws IOException {
+    StateMachine trial = stateMachines.create(spec.groupId());
+    if (trial instanceof OnDiskStateMachine onDisk) {
+      StateDirectory directory = store.stateDirectory(spec.groupId());
+      directory.clear();
+      onDisk.open(directory.data()); // void, so the group's first member begins again
+    }
+    return trial;
   }
 
   private static StateImporter.SourceFile source(FileLayer.OpenFile file) {
@@ -190,12 +203,8 @@ public final class GroupRestore implements AutoCloseable {
 
   /** Restores the state into a trial state machine, which must read all of it. */
   private void verify(CopyingInputStream state) throws IOException {
-    try (StateMachine trial = stateMachines.create(spec.groupId())) {
-      if (trial instanceof OnDiskStateMachine onDisk) {
-        StateDirectory directory = store.stateDirectory(spec.groupId());
-        directory.clear();
-        onDisk.open(directory.data()); // void, so the group's first member begins again
-      }
+    StateMachine trial = openTrial();
+    try (trial) {
       trial.restore(state);
       if (state.read() >= 0) {
         throw new IOException("it did not read the whole backup");

@@ -1,0 +1,83 @@
+package io.multiraft.node;
+
+import static io.multiraft.node.RestorationCrashTest.backup;
+import static io.multiraft.node.RestorationCrashTest.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.multiraft.node.faults.SimulatedFiles;
+import io.multiraft.node.group.AddResult;
+import io.multiraft.node.group.StateMachineFactory;
+import io.multiraft.node.group.UnusedMachine;
+import io.multiraft.node.group.manager.GroupRestore;
+import io.multiraft.node.runtime.MultiraftNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Errors of the disk and of the state machine while a group is restored from a backup. */
+class RestorationFailureTest {
+  private static final int GROUP = 7;
+
+  private SimulatedFiles files = new SimulatedFiles();
+  private MultiraftNode node;
+
+  private void start(StateMachineFactory stateMachines) throws IOException {
+    node = RestorationCrashTest.start(files, stateMachines, new CompletableFuture<>());
+  }
+
+  @AfterEach
+  void stop() {
+    node.shutdown(0);
+  }
+
+  private AddResult restore(byte[] backup) throws Exception {
+    try (GroupRestore restoration = node.groups().restore(spec(node, GROUP))) {
+      restoration.append(ByteBuffer.wrap(backup)).get(30, TimeUnit.SECONDS);
+      return restoration.finish().get(30, TimeUnit.SECONDS);
+    }
+  }
+
+  @Test
+  void closesOnlyOpenStateMachinesOnDisk() throws Exception {
+    start(groupId -> new OnDisk());
+
+    assertThat(restore(backup())).isInstanceOf(AddResult.Created.class);
+    RaftServer group = node.groups().byId(GROUP).orElseThrow();
+    assertThat(group.read(machine -> ((OnDisk) machine).state.commands()).get(30, TimeUnit.SECONDS))
+        .containsExactly("a", "b", "c");
+  }
+
+  /** Like one with a database, it has nothing to close before it is open. */
+  private static final class OnDisk extends UnusedMachine implements OnDiskStateMachine {
+    private volatile CounterMachine state;
+
+    @Override
+    public long open(Path directory) {
+      state = new CounterMachine();
+      return 0;
+    }
+
+    @Override
+    public void sync() {}
+
+    @Override
+    public void restore(InputStream in) {
+      try {
+        state.restore(in);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public void close() {
+      state.close();
+    }
+  }
+}
