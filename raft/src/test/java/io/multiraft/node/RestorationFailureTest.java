@@ -3,6 +3,7 @@ package io.multiraft.node;
 import static io.multiraft.node.RestorationCrashTest.backup;
 import static io.multiraft.node.RestorationCrashTest.spec;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.group.AddResult;
@@ -12,6 +13,7 @@ import io.multiraft.node.group.manager.GroupRestore;
 import io.multiraft.node.runtime.MultiraftNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -78,6 +80,46 @@ class RestorationFailureTest {
     @Override
     public void close() {
       state.close();
+    }
+  }
+
+  @Test
+  void doesNotBlameImportedFileForFailedWrite() throws Exception {
+    start(groupId -> new Importer(files::fill));
+
+    assertThatThrownBy(() -> restore(new byte[100_000]))
+        .cause()
+        .isNotInstanceOf(GroupRestore.BadBackup.class)
+        .hasMessage("No space left on device");
+  }
+
+  @Test
+  void doesNotBlameImportedFileForFailedRead() throws Exception {
+    start(groupId -> new Importer(files::powerOff));
+
+    assertThatThrownBy(() -> restore(new byte[100_000]))
+        .hasCauseInstanceOf(SimulatedFiles.PowerCut.class);
+  }
+
+  /** Copies any file, on a disk that breaks when it begins. */
+  private static final class Importer extends UnusedMachine implements StateImporter {
+    private final Runnable breakDisk;
+
+    Importer(Runnable breakDisk) {
+      this.breakDisk = breakDisk;
+    }
+
+    @Override
+    public boolean recognizes(SourceFile file) {
+      return true;
+    }
+
+    @Override
+    public void convert(SourceFile file, OutputStream out) throws IOException {
+      breakDisk.run();
+      ByteBuffer all = ByteBuffer.allocate((int) file.size());
+      file.read(all, 0);
+      out.write(all.array());
     }
   }
 }

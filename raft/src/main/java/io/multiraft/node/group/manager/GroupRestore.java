@@ -124,7 +124,7 @@ public final class GroupRestore implements AutoCloseable {
     try (StateMachine machine = openTrial();
         FileLayer.OpenFile file = received.openRaw()) {
       if (machine instanceof StateImporter importer) {
-        StateImporter.SourceFile source = source(file);
+        ReceivedFile source = new ReceivedFile(file);
         if (importer.recognizes(source)) {
           return importState(importer, source);
         }
@@ -146,22 +146,7 @@ public final class GroupRestore implements AutoCloseable {
     return trial;
   }
 
-  private static StateImporter.SourceFile source(FileLayer.OpenFile file) {
-    return new StateImporter.SourceFile() {
-      @Override
-      public long size() throws IOException {
-        return file.size();
-      }
-
-      @Override
-      public int read(ByteBuffer into, long position) throws IOException {
-        return file.read(into, position);
-      }
-    };
-  }
-
-  private SnapshotMeta importState(StateImporter importer, StateImporter.SourceFile source)
-      throws IOException {
+  private SnapshotMeta importState(StateImporter importer, ReceivedFile source) throws IOException {
     SnapshotMeta meta = new SnapshotMeta(FIRST_INDEX, FIRST_TERM, spec.initialConfig());
     try (SnapshotWriter out = store.write(spec.groupId(), spec.uid(), meta)) {
       convert(importer, source, out);
@@ -176,14 +161,17 @@ public final class GroupRestore implements AutoCloseable {
     return meta;
   }
 
-  private static void convert(
-      StateImporter importer, StateImporter.SourceFile source, SnapshotWriter out)
+  private static void convert(StateImporter importer, ReceivedFile source, SnapshotWriter out)
       throws IOException {
     try {
       importer.convert(source, out);
     } catch (NoSpaceException e) {
       throw e;
     } catch (IOException e) {
+      if (source.failure != null) {
+        throw source.failure;
+      }
+      out.requireNoFailure();
       throw new BadBackup("cannot import the file: " + e.getMessage(), e);
     }
   }
@@ -255,6 +243,35 @@ public final class GroupRestore implements AutoCloseable {
           }
         });
     return done;
+  }
+
+  /** The received file as an importer reads it. */
+  private static final class ReceivedFile implements StateImporter.SourceFile {
+    private final FileLayer.OpenFile file;
+    private final long size;
+
+    /** An error of the disk, as opposed to one in the file's content. */
+    private IOException failure;
+
+    ReceivedFile(FileLayer.OpenFile file) throws IOException {
+      this.file = file;
+      this.size = file.size();
+    }
+
+    @Override
+    public long size() {
+      return size;
+    }
+
+    @Override
+    public int read(ByteBuffer into, long position) throws IOException {
+      try {
+        return file.read(into, position);
+      } catch (IOException e) {
+        failure = e;
+        throw e;
+      }
+    }
   }
 
   /** Copies everything that is read to an output. */

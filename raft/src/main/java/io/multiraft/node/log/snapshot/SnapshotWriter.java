@@ -120,7 +120,8 @@ public final class SnapshotWriter extends OutputStream {
     position += count;
   }
 
-  private void requireNoFailure() throws IOException {
+  /** Throws if a write to the file has failed. */
+  public void requireNoFailure() throws IOException {
     if (failure != null) {
       throw new IOException(failure.getMessage(), failure); // one cannot suppress itself
     }
