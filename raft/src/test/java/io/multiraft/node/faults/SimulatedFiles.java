@@ -49,6 +49,7 @@ public final class SimulatedFiles implements FileLayer {
     private TreeMap<String, Content> durableNames = new TreeMap<>();
     private final List<Map<String, Content>> unsynced = new ArrayList<>();
     private boolean deleted;
+    private long changesLeft = Long.MAX_VALUE;
 
     void sync() {
       durableNames = new TreeMap<>(names);
@@ -101,6 +102,16 @@ public final class SimulatedFiles implements FileLayer {
   /** Every later write fails because the disk is full. */
   public synchronized void fill() {
     full = true;
+  }
+
+  /** Changes and syncs of a directory fail from a later one on, counted from 1. */
+  public synchronized void failChanges(Path path, long change) {
+    directory(path).changesLeft = change - 1;
+  }
+
+  /** Ends {@link #failChanges}. */
+  public synchronized void repair(Path path) {
+    directory(path).changesLeft = Long.MAX_VALUE;
   }
 
   /** Sets the free space to report. */
@@ -279,6 +290,13 @@ public final class SimulatedFiles implements FileLayer {
     return directories.get(path);
   }
 
+  private Directory changing(Path path) throws IOException {
+    if (directory(path).changesLeft-- <= 0) {
+      throw new IOException("Input/output error");
+    }
+    return directory(path);
+  }
+
   private Content content(Path file) {
     return directory(file.getParent()).names.get(file.getFileName().toString());
   }
@@ -345,7 +363,7 @@ public final class SimulatedFiles implements FileLayer {
       throw new IOException("exists: " + file);
     }
     Content content = new Content();
-    change(() -> directory(file.getParent()).change(Map.of(name(file), content)));
+    change(() -> changing(file.getParent()).change(Map.of(name(file), content)));
     return new SimulatedFile(content);
   }
 
@@ -374,19 +392,19 @@ public final class SimulatedFiles implements FileLayer {
     Map<String, Content> rename = new HashMap<>();
     rename.put(name(from), null);
     rename.put(name(to), content(from));
-    change(() -> directory(from.getParent()).change(rename));
+    change(() -> changing(from.getParent()).change(rename));
   }
 
   @Override
   public void delete(Path file) throws IOException {
     Map<String, Content> delete = new HashMap<>();
     delete.put(name(file), null);
-    change(() -> directory(file.getParent()).change(delete));
+    change(() -> changing(file.getParent()).change(delete));
   }
 
   @Override
   public void syncDirectory(Path path) throws IOException {
-    change(() -> directory(path).sync());
+    change(() -> changing(path).sync());
   }
 
   @Override

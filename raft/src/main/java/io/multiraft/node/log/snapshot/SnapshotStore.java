@@ -290,6 +290,9 @@ public final class SnapshotStore {
     }
     requireSpace(0);
     Path path = directory.resolve(name.baseName() + suffix);
+    if (files.exists(path)) { // its deletion has failed
+      files.delete(path);
+    }
     PendingFile pendingFile = new PendingFile(name, path, files.create(path));
     pending.put(name, pendingFile);
     return pendingFile;
@@ -369,10 +372,13 @@ public final class SnapshotStore {
     }
 
     void discard() throws IOException {
-      release();
-      file.close();
-      if (!renamed) {
-        files.delete(path);
+      try {
+        file.close();
+        if (!renamed) {
+          files.delete(path);
+        }
+      } finally {
+        release(); // last, or this could delete the file of the next attempt
       }
     }
 

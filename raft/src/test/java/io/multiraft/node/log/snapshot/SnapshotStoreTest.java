@@ -224,6 +224,19 @@ class SnapshotStoreTest {
   }
 
   @Test
+  void receivesBackupAgainAfterFailedDeletion() throws Exception {
+    SimulatedFiles files = new SimulatedFiles();
+    SnapshotStore store = open(files);
+    PartialSnapshot first = store.receiveBackup(1);
+    files.failChanges(DIRECTORY, 1);
+    assertThatThrownBy(first::abort).hasMessage("Input/output error");
+
+    files.repair(DIRECTORY);
+    store.receiveBackup(1).abort();
+    assertThat(files.list(DIRECTORY)).isEmpty();
+  }
+
+  @Test
   void rejectsCommitAfterRemovalOfTheGroup() throws Exception {
     SimulatedFiles files = new SimulatedFiles();
     SnapshotStore store = open(files);
