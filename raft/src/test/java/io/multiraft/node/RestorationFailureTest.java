@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.group.AddResult;
+import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.group.UnusedMachine;
 import io.multiraft.node.group.manager.GroupRestore;
@@ -17,7 +18,10 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Errors of the disk and of the state machine while a group is restored from a backup. */
 class RestorationFailureTest {
   private static final int GROUP = 7;
+  private static final Path SNAPSHOTS = Path.of("/data/snapshots");
 
   private SimulatedFiles files = new SimulatedFiles();
   private MultiraftNode node;
@@ -55,8 +60,23 @@ class RestorationFailureTest {
         .containsExactly("a", "b", "c");
   }
 
+  @Test
+  void deletesStateOnDiskOfRejectedBackup() throws Exception {
+    start(
+        groupId ->
+            new OnDisk() {
+              @Override
+              public void restore(InputStream in) {
+                throw new IllegalStateException("asked to throw");
+              }
+            });
+
+    assertThatThrownBy(() -> restore(backup())).hasCauseInstanceOf(GroupRestore.BadBackup.class);
+    assertThat(files.list(Path.of("/data/state"))).isEmpty();
+  }
+
   /** Like one with a database, it has nothing to close before it is open. */
-  private static final class OnDisk extends UnusedMachine implements OnDiskStateMachine {
+  private static class OnDisk extends UnusedMachine implements OnDiskStateMachine {
     private volatile CounterMachine state;
 
     @Override
@@ -121,5 +141,60 @@ class RestorationFailureTest {
       file.read(all, 0);
       out.write(all.array());
     }
+  }
+
+  @Test
+  void failedRestoreLeavesNothingToLaterGroup() throws Exception {
+    byte[] backup = backup();
+    for (int at = 1; ; at++) {
+      files = new SimulatedFiles();
+      start(groupId -> new CounterMachine());
+      files.failChanges(SNAPSHOTS, at);
+      try {
+        restore(backup);
+        assertThat(at).as("changes of the directory").isGreaterThan(4);
+        return;
+      } catch (ExecutionException e) {
+        assertThat(e).rootCause().hasMessage("Input/output error");
+      }
+      files.repair(SNAPSHOTS);
+      add(spec(node, GROUP));
+
+      restart();
+      RaftServer group = node.groups().byId(GROUP).orElseThrow();
+      assertThat(group.read(CounterMachine.class::cast).get(30, TimeUnit.SECONDS).commands())
+          .as("error at change %d", at)
+          .isEmpty();
+      stop();
+    }
+  }
+
+  @Test
+  void addsMemberOnlyOnceFilesOfRemovedOneAreDeleted() throws Exception {
+    start(groupId -> new CounterMachine());
+    restore(backup());
+    files.failChanges(SNAPSHOTS, 1);
+    node.groups().remove(GROUP, "uid-7", OptionalInt.of(1)).get(30, TimeUnit.SECONDS);
+    GroupSpec joining =
+        new GroupSpec(GROUP, "other", "g", "default", "Delete", GroupSpec.Mode.JOIN, 2, List.of());
+
+    assertThatThrownBy(() -> add(joining)).hasMessageContaining("old snapshots of group 7");
+    files.repair(SNAPSHOTS);
+    add(joining);
+
+    restart();
+    assertThat(files.list(SNAPSHOTS)).isEmpty();
+    assertThat(node.groups().status(GROUP).orElseThrow().commitIndex()).isZero();
+  }
+
+  private void add(GroupSpec spec) throws Exception {
+    assertThat(node.groups().add(List.of(spec)).get(30, TimeUnit.SECONDS))
+        .containsExactly(new AddResult.Created(GROUP));
+  }
+
+  private void restart() throws IOException {
+    stop();
+    files = files.afterKill();
+    start(groupId -> new CounterMachine());
   }
 }

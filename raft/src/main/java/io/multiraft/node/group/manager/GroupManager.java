@@ -137,7 +137,7 @@ public final class GroupManager {
       GroupSpec spec, Batch batch, List<Runnable> whenDurable) {
     CompletableFuture<Void> before = registry.changeInProgress(spec.groupId());
     if (before != null) {
-      return before.thenCompose(made -> add(List.of(spec)).thenApply(again -> again.get(0)));
+      return addAfter(before, spec);
     }
     Optional<GroupSpec> existing = registry.existing(spec.groupId());
     Optional<RefusedException> refusal = admission.refusal(spec, existing);
@@ -154,8 +154,15 @@ public final class GroupManager {
       }
       return CompletableFuture.completedFuture(new AddResult.Existing(spec.groupId()));
     }
+    if (context.snapshots().store().hasStrayFiles(spec.groupId())) {
+      return addAfter(remover.deleteStrayFiles(spec.groupId()), spec);
+    }
     CompletableFuture<Void> claimed = registry.claim(spec.groupId());
     return starter.create(spec, Optional.empty(), claimed, batch, whenDurable);
+  }
+
+  private CompletableFuture<AddResult> addAfter(CompletableFuture<Void> change, GroupSpec spec) {
+    return change.thenCompose(made -> add(List.of(spec)).thenApply(again -> again.get(0)));
   }
 
   /**

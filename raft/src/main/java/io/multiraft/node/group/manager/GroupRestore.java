@@ -16,7 +16,6 @@ import io.multiraft.node.log.snapshot.SnapshotReader;
 import io.multiraft.node.log.snapshot.SnapshotStore;
 import io.multiraft.node.log.snapshot.SnapshotWriter;
 import io.multiraft.node.log.snapshot.StateDirectory;
-import io.multiraft.node.log.snapshot.StoredSnapshot;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,6 +120,20 @@ public final class GroupRestore implements AutoCloseable {
 
   /** Writes the first snapshot of the new group with the state from the received file. */
   private SnapshotMeta writeFirstSnapshot() throws IOException {
+    store.delete(spec.groupId()); // what an earlier attempt has failed to delete
+    try {
+      return importOrCopy();
+    } catch (Throwable t) {
+      try {
+        store.delete(spec.groupId());
+      } catch (IOException e) {
+        t.addSuppressed(e);
+      }
+      throw t;
+    }
+  }
+
+  private SnapshotMeta importOrCopy() throws IOException {
     try (StateMachine machine = openTrial();
         FileLayer.OpenFile file = received.openRaw()) {
       if (machine instanceof StateImporter importer) {
@@ -150,12 +163,8 @@ public final class GroupRestore implements AutoCloseable {
     SnapshotMeta meta = new SnapshotMeta(FIRST_INDEX, FIRST_TERM, spec.initialConfig());
     try (SnapshotWriter out = store.write(spec.groupId(), spec.uid(), meta)) {
       convert(importer, source, out);
-      StoredSnapshot written = out.commit();
-      try (SnapshotReader in = written.open()) {
+      try (SnapshotReader in = out.commit().open()) {
         verify(new CopyingInputStream(in, OutputStream.nullOutputStream()));
-      } catch (IOException e) {
-        store.delete(spec.groupId());
-        throw e;
       }
     }
     return meta;

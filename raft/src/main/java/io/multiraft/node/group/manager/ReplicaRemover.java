@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -164,13 +165,28 @@ final class ReplicaRemover {
     return buried;
   }
 
+  /** Deletes the snapshots that an I/O error has left of a group that is not on this node. */
+  CompletableFuture<Void> deleteStrayFiles(int groupId) {
+    CompletableFuture<Void> claimed = registry.claim(groupId);
+    context.pools().longTasks().execute(() -> deleteSnapshots(groupId, claimed));
+    return claimed.thenRun(
+        () -> {
+          if (context.snapshots().store().hasStrayFiles(groupId)) {
+            throw new CompletionException(
+                new IOException(
+                    "cannot delete old snapshots of group %d; see the node's log"
+                        .formatted(groupId)));
+          }
+        });
+  }
+
   /** Blocks a new replica of the group until the old files are deleted. */
   private void deleteSnapshots(int groupId, CompletableFuture<Void> buried) {
     try {
       context.snapshots().store().delete(groupId);
     } catch (IOException e) {
       LOG.warn(
-          "Failed to delete snapshots of removed group {}; retrying at the next start: {}",
+          "Failed to delete snapshots of removed group {}; retrying at the next start, or when it is added: {}",
           groupId,
           e.toString());
     }

@@ -24,7 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * The snapshots of all groups of a node, and the directories of state machines that keep their
  * state on disk. Keeps the newest two snapshots of each group. A file does not depend on the node
  * that wrote it, so it is sent to other nodes as it is. Thread-safe; only {@link #newest}, {@link
- * #all} and {@link #stateDirectory} may be called on an event loop, the others block.
+ * #all}, {@link #hasStrayFiles} and {@link #stateDirectory} may be called on an event loop, the
+ * others block.
  */
 public final class SnapshotStore {
   static final String DIRECTORY_NAME = NodeIdentity.SNAPSHOTS_DIRECTORY;
@@ -44,6 +45,12 @@ public final class SnapshotStore {
   private final Map<Integer, List<SnapshotName>> byGroup = new ConcurrentHashMap<>();
 
   private final Map<SnapshotName, PendingFile> pending = new HashMap<>();
+
+  /**
+   * Files that {@link #byGroup} lacks but the next start may find: their new name or their deletion
+   * is not synced yet, or has failed.
+   */
+  private final Set<SnapshotName> stray = ConcurrentHashMap.newKeySet();
 
   private volatile Deletion onNoSpace = () -> {};
 
@@ -103,6 +110,14 @@ public final class SnapshotStore {
     return byGroup.getOrDefault(groupId, List.of()).stream()
         .map(name -> new StoredSnapshot(this, name.groupId(), name.index(), name.term()))
         .toList();
+  }
+
+  /**
+   * Whether an I/O error has left snapshots of the group. A new member would take them for its own
+   * at the next start, so {@link #delete} must succeed first.
+   */
+  public boolean hasStrayFiles(int groupId) {
+    return stray.stream().anyMatch(name -> name.groupId() == groupId);
   }
 
   /** Where the group's state machine keeps its state, if it does so on disk. */
@@ -188,6 +203,7 @@ public final class SnapshotStore {
 
   /** Deletes the group's snapshots that end after this entry, also those not committed yet. */
   public void deleteAfter(int groupId, long index) throws IOException {
+    List<SnapshotName> deleted;
     synchronized (this) {
       pending.values().stream()
           .filter(file -> file.name.groupId() == groupId && file.name.index() > index)
@@ -195,16 +211,18 @@ public final class SnapshotStore {
       List<SnapshotName> names = byGroup.getOrDefault(groupId, List.of());
       List<SnapshotName> kept = names.stream().filter(name -> name.index() <= index).toList();
       byGroup.compute(groupId, (id, before) -> kept.isEmpty() ? null : kept);
-      if (kept.size() == names.size()) {
+      names.stream().filter(name -> name.index() > index).forEach(stray::add);
+      deleted =
+          stray.stream().filter(name -> name.groupId() == groupId && name.index() > index).toList();
+      if (deleted.isEmpty()) {
         return;
       }
-      for (SnapshotName name : names) {
-        if (name.index() > index) {
-          deleteFile(name);
-        }
+      for (SnapshotName name : deleted) {
+        deleteFile(name);
       }
     }
     files.syncDirectory(directory);
+    deleted.forEach(stray::remove);
   }
 
   /**
@@ -222,7 +240,6 @@ public final class SnapshotStore {
   }
 
   StoredSnapshot publish(SnapshotName name, PendingFile pendingFile) throws IOException {
-    boolean cancelled;
     try {
       pendingFile.sync();
       synchronized (this) {
@@ -230,27 +247,23 @@ public final class SnapshotStore {
           throw new IOException(
               "cannot commit snapshot " + name.baseName() + ": the group was removed or recovered");
         }
+        stray.add(name);
         files.rename(pendingFile.path, directory.resolve(name.file()));
         pendingFile.renamed = true;
       }
       files.syncDirectory(directory);
+      pendingFile.file.close();
     } catch (IOException e) {
       pendingFile.discard();
       throw e;
     }
-    pendingFile.file.close();
-    synchronized (this) { // so that delete() finds it in one of the two maps
+    synchronized (this) {
       pendingFile.release();
-      cancelled = pendingFile.cancelled;
-      if (cancelled) {
-        deleteFile(name);
-      } else {
+      if (!pendingFile.cancelled) { // else it is deleted as a stray file
         add(name);
+        stray.remove(name);
         deleteOld(name.groupId()); // without a sync: after a crash, open() deletes it again
       }
-    }
-    if (cancelled) {
-      files.syncDirectory(directory);
     }
     return new StoredSnapshot(this, name.groupId(), name.index(), name.term());
   }
