@@ -158,7 +158,7 @@ public final class BackupRun {
       stored.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
       IOException unreadable =
-          new IOException("the stored backup is damaged: " + e.getMessage(), e);
+          new IOException("the stored backup cannot be read back: " + e.getMessage(), e);
       try {
         storage.delete(name);
       } catch (IOException stays) {

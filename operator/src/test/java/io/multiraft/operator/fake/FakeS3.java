@@ -38,6 +38,7 @@ public final class FakeS3 implements AutoCloseable {
   private final Map<String, Upload> uploads = new ConcurrentSkipListMap<>();
   private final AtomicInteger tooBusy = new AtomicInteger();
   private final HttpServer server;
+  private volatile boolean cutsDownloads;
 
   public FakeS3() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
@@ -61,6 +62,11 @@ public final class FakeS3 implements AutoCloseable {
   /** It is too busy for so many of the next parts. */
   public void refuseParts(int count) {
     tooBusy.set(count);
+  }
+
+  /** From now on it closes the connection in the middle of each object. */
+  public void cutDownloads() {
+    cutsDownloads = true;
   }
 
   private void handle(HttpExchange exchange) throws IOException {
@@ -107,7 +113,10 @@ public final class FakeS3 implements AutoCloseable {
                       Math.min(
                           found.length, Integer.parseInt(range.replaceAll("bytes=0-", "")) + 1));
           exchange.sendResponseHeaders(range == null ? 200 : 206, asked.length);
-          exchange.getResponseBody().write(asked);
+          exchange
+              .getResponseBody()
+              .write(asked, 0, cutsDownloads ? asked.length / 2 : asked.length);
+          exchange.getResponseBody().flush();
         }
       }
     }

@@ -361,8 +361,14 @@ final class S3Storage implements BackupStorage {
   public InputStream open(String name) throws IOException {
     BackupName.check(name);
     return new MinimumThroughput(
-        call(() -> client.getObject(request -> request.bucket(bucket).key(prefix + name))),
+        content(call(() -> client.getObject(request -> request.bucket(bucket).key(prefix + name)))),
         System::nanoTime);
+  }
+
+  /** A chunked answer has no length, and fails by itself when it is cut off. */
+  private static InputStream content(ResponseInputStream<GetObjectResponse> answer) {
+    Long length = answer.response().contentLength();
+    return length == null ? answer : new LengthCheck(answer, length);
   }
 
   @Override
@@ -376,7 +382,17 @@ final class S3Storage implements BackupStorage {
         client.getObject(
             request -> request.bucket(bucket).key(prefix + name).range("bytes=0-" + (bytes - 1)));
     try {
-      return in.readNBytes(bytes);
+      in =
+          client.getObject(
+              request -> request.bucket(bucket).key(prefix + name).range("bytes=0-" + (bytes - 1)));
+    } catch (S3Exception e) {
+      if (e.statusCode() == RANGE_NOT_SATISFIABLE) {
+        return new byte[0]; // an empty object has no first byte
+      }
+      throw e;
+    }
+    try {
+      return content(in).readNBytes(bytes);
     } finally {
       in.abort();
     }

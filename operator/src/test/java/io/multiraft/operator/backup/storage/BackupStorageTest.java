@@ -178,6 +178,26 @@ class BackupStorageTest {
     }
   }
 
+  /** A node refuses a truncated backup for good, and a truncated note is called damaged. */
+  @Test
+  void anInterruptedDownloadIsNotTakenForTheWholeObject() throws IOException {
+    try (BackupStorage storage = s3(FakeS3.KEY_ID, "default/nightly", 100)) {
+      storage.claim();
+      BackupRun.store(storage, FIRST, sent(FakeFleet.backup()));
+      String name = storage.list().get(0).name();
+      s3.cutDownloads();
+
+      String cut = "the storage closed the connection after 248 of 496 bytes";
+      try (InputStream in = storage.open(name)) {
+        assertThatThrownBy(in::readAllBytes).hasMessage(cut);
+      }
+      assertThatThrownBy(() -> storage.head(name, VerifiedBackup.HEAD_BYTES)).hasMessage(cut);
+      assertThatThrownBy(storage::isInUse).hasMessageContaining("closed the connection");
+      assertThatThrownBy(() -> BackupRun.store(storage, FIRST, sent(FakeFleet.backup())))
+          .hasMessage("the stored backup cannot be read back: " + cut);
+    }
+  }
+
   /** Both have a namespace 'default' and a RaftBackup 'nightly' in it. */
   @Test
   void anotherKubernetesClusterMayReadAndNotWriteUnderAPrefix() throws IOException {

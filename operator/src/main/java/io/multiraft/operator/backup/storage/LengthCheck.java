@@ -1,0 +1,41 @@
+package io.multiraft.operator.backup.storage;
+
+import java.io.EOFException;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * Fails when a download ends before its Content-Length, which Java's HttpURLConnection reports as
+ * an ordinary end.
+ */
+final class LengthCheck extends FilterInputStream {
+  private final long expected;
+  private long received;
+
+  LengthCheck(InputStream in, long expected) {
+    super(in);
+    this.expected = expected;
+  }
+
+  private int count(int read) throws EOFException {
+    if (read < 0 && received < expected) {
+      throw new EOFException(
+          "the storage closed the connection after %d of %d bytes".formatted(received, expected));
+    }
+    received += Math.max(0, read);
+    return read;
+  }
+
+  @Override
+  public int read() throws IOException {
+    int read = super.read();
+    count(read < 0 ? read : 1);
+    return read;
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int length) throws IOException {
+    return count(super.read(into, offset, length));
+  }
+}
