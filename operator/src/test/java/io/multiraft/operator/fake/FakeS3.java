@@ -101,10 +101,12 @@ public final class FakeS3 implements AutoCloseable {
       }
       default -> {
         byte[] found = objects.get(key);
+        String range = exchange.getRequestHeaders().getFirst("Range");
         if (found == null) {
           answer(exchange, 404, "<Error><Code>NoSuchKey</Code></Error>");
+        } else if (range != null && found.length == 0) {
+          answer(exchange, 416, "<Error><Code>InvalidRange</Code></Error>");
         } else {
-          String range = exchange.getRequestHeaders().getFirst("Range");
           byte[] asked =
               range == null
                   ? found

@@ -52,6 +52,7 @@ final class S3Storage implements BackupStorage {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}+");
 
   private static final int TEMPORARY_REDIRECT = 307;
+  private static final int RANGE_NOT_SATISFIABLE = 416;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Until a backup's first byte comes; after that {@link MinimumThroughput} is the bound. */
@@ -378,9 +379,7 @@ final class S3Storage implements BackupStorage {
 
   /** Some storage knows no ranges and sends all: then the rest is not waited for. */
   private byte[] read(String name, int bytes) throws IOException {
-    ResponseInputStream<GetObjectResponse> in =
-        client.getObject(
-            request -> request.bucket(bucket).key(prefix + name).range("bytes=0-" + (bytes - 1)));
+    ResponseInputStream<GetObjectResponse> in;
     try {
       in =
           client.getObject(

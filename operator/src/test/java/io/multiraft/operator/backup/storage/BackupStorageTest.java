@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -160,13 +162,14 @@ class BackupStorageTest {
   }
 
   /** Somebody has copied half of it, or a disk has lost its beginning. */
-  @Test
-  void damagedBackupDoesNotBlockDeletionOfOldOnes() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 3})
+  void damagedBackupDoesNotBlockDeletionOfOldOnes(int bytes) throws IOException {
     for (BackupStorage storage : all()) {
       List<String> names = new ArrayList<>();
       for (int day = 0; day < 5; day++) {
         String name = new BackupName(FIRST.plusSeconds(86_400L * day), 4).toString();
-        byte[] content = day == 3 ? new byte[] {1, 2, 3} : FakeFleet.backup();
+        byte[] content = day == 3 ? new byte[bytes] : FakeFleet.backup();
         storage.put(name, new ByteArrayInputStream(content), content.length);
         names.add(name);
       }
