@@ -80,6 +80,8 @@ final class Schedule {
     }
     // '?' is for programs that want a day left open; a CronJob takes it for '*'.
     String fields = SHORT.getOrDefault(schedule, schedule).replace('?', '*');
+    // The parser takes Sunday for day 7, so a range that begins with it would run backwards.
+    fields = fields.replaceAll("(?i)sun-(?!sun|7)", "0-");
     CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
     return ExecutionTime.forCron(parser.parse(fields))
         .nextExecution(last.atZone(ZoneOffset.UTC))
