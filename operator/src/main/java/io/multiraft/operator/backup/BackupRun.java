@@ -171,7 +171,8 @@ public final class BackupRun {
   /**
    * Keeps the newest of the group, and of each former group, whose name and place it may have, the
    * last one: it may be all that is left of that. Others of former groups stay while there are not
-   * enough newer ones. Returns what is kept.
+   * enough newer ones. One with a higher revision than the next of its group stays, too: the group
+   * was recovered in between, and has lost writes. Returns what is kept.
    */
   public static List<StoredBackup> deleteOld(BackupStorage storage, int keep, String groupUid)
       throws IOException {
@@ -181,11 +182,14 @@ public final class BackupRun {
     }
     List<StoredBackup> kept = new ArrayList<>();
     Map<String, Integer> newerByGroup = new HashMap<>();
+    Map<String, Long> nextRevisionByGroup = new HashMap<>();
     try {
       for (StoredBackup one : all) {
         String uid = groupUid(storage.head(one.name(), VerifiedBackup.HEAD_BYTES));
         int newer = newerByGroup.merge(uid, 1, Integer::sum) - 1;
-        if (newer < (uid.equals(groupUid) ? keep : 1) || kept.size() < keep) {
+        Long nextRevision = nextRevisionByGroup.put(uid, one.revision());
+        boolean hasLostWrites = nextRevision != null && one.revision() > nextRevision;
+        if (newer < (uid.equals(groupUid) ? keep : 1) || kept.size() < keep || hasLostWrites) {
           kept.add(one);
         } else {
           storage.delete(one.name());

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ class BackupHistoryTest {
 
   @TempDir Path volume;
   private BackupStorage storage;
+  private long revision = 4;
   private Instant now = Instant.parse("2026-12-01T03:00:00Z");
 
   @BeforeEach
@@ -42,7 +44,9 @@ class BackupHistoryTest {
     byte[] content = FakeFleet.backup();
     System.arraycopy(uid.getBytes(StandardCharsets.US_ASCII), 0, content, 48, 2);
     storage.put(
-        new BackupName(now, 4).toString(), new ByteArrayInputStream(content), content.length);
+        new BackupName(now, revision).toString(),
+        new ByteArrayInputStream(content),
+        content.length);
   }
 
   private static String newest(StorageListing listing) {
@@ -87,6 +91,28 @@ class BackupHistoryTest {
                     }))
         .hasMessage("killed");
     assertThat(backUp("u2", false).former()).containsExactly(last);
+  }
+
+  /** The group was recovered from a member that lagged: only that backup has the lost writes. */
+  @Test
+  void theLastBackupBeforeTheRevisionWentBackStays() throws IOException {
+    List<StoredBackup> kept = List.of();
+    for (long next : new long[] {80, 90, 100, 50, 60, 70}) {
+      revision = next;
+      kept = backUp("u1", false).backups();
+    }
+    assertThat(kept).extracting(StoredBackup::revision).containsExactly(70L, 60L, 100L);
+
+    revision = 110;
+    assertThat(backUp("u1", false).backups())
+        .extracting(StoredBackup::revision)
+        .containsExactly(110L, 70L, 100L);
+    revision = 120;
+    backUp("u1", false);
+    revision = 130;
+    assertThat(backUp("u1", false).backups())
+        .extracting(StoredBackup::revision)
+        .containsExactly(130L, 120L);
   }
 
   /** By an operator that wrote no history. */
