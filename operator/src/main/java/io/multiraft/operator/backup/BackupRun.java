@@ -99,11 +99,24 @@ public final class BackupRun {
   }
 
   private void copy(RaftGroup group, BackupStorage storage, Instant time) throws IOException {
-    AdminApi.OpenBackup open = ask(group);
+    storeWithin(LONGEST, storage, time, ask(group));
+  }
+
+  static void storeWithin(
+      Duration limit, BackupStorage storage, Instant time, AdminApi.OpenBackup open)
+      throws IOException {
     CompletableFuture<Void> sent = new CompletableFuture<>();
-    sent.orTimeout(LONGEST.toMinutes(), TimeUnit.MINUTES).exceptionally(late -> end(open));
+    sent.orTimeout(limit.toMinutes(), TimeUnit.MINUTES).exceptionally(late -> end(open));
     try {
       store(storage, time, open);
+    } catch (IOException e) {
+      if (sent.isCompletedExceptionally()) {
+        throw new IOException(
+            "the backup was not stored within %d minutes; the node or the storage is too slow"
+                .formatted(limit.toMinutes()),
+            e);
+      }
+      throw e;
     } finally {
       sent.complete(null);
     }

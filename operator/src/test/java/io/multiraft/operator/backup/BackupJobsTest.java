@@ -69,6 +69,33 @@ class BackupJobsTest {
         .hasMessageContaining("Forbidden");
   }
 
+  @Test
+  void aBackupThatTakesTooLongSaysSo(@TempDir Path volume) {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    InputStream hanging =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            return read(new byte[1], 0, 1);
+          }
+
+          @Override
+          public int read(byte[] into, int offset, int length) throws IOException {
+            closed.join();
+            throw new IOException("closed"); // as Java's HTTP client does
+          }
+
+          @Override
+          public void close() {
+            closed.complete(null);
+          }
+        };
+    BackupStorage storage = new VolumeStorage(volume, "default", "nightly");
+    AdminApi.OpenBackup open = new AdminApi.OpenBackup(496, hanging);
+    assertThatThrownBy(() -> BackupRun.storeWithin(Duration.ZERO, storage, Instant.now(), open))
+        .hasMessageContaining("not stored within 0 minutes");
+  }
+
   private record NeverDeleting(BackupStorage storage, boolean mayRead) implements BackupStorage {
     @Override
     public List<StoredBackup> list() throws IOException {
