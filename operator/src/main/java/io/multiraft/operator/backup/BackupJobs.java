@@ -3,6 +3,7 @@ package io.multiraft.operator.backup;
 import io.multiraft.crds.RaftBackup;
 import io.multiraft.crds.StoredBackup;
 import io.multiraft.operator.backup.storage.BackupStorage;
+import io.multiraft.operator.group.model.BackupSource;
 import io.multiraft.operator.observe.Backoff;
 import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Finding;
@@ -116,7 +117,7 @@ final class BackupJobs implements AutoCloseable {
     private final transient List<String> former;
 
     OldBackupsNotDeleted(List<StoredBackup> backups, List<String> former, Throwable cause) {
-      super(cause.getMessage(), cause);
+      super(BackupSource.describe(cause), cause);
       this.backups = backups;
       this.former = former;
     }
@@ -217,7 +218,7 @@ final class BackupJobs implements AutoCloseable {
     } catch (IOException | RuntimeException | Error e) {
       int count = before.failure().map(Failure::count).orElse(0) + 1;
       Instant again = Instant.now().plus(BACKOFF.after(count));
-      String message = e.getMessage() == null ? e.toString() : e.getMessage();
+      String message = BackupSource.describe(e);
       log.warn("{}: backup failed: {}", name(backup), message);
       if (e instanceof PrefixInUse taken) {
         Failure failure = new Failure(Reason.PREFIX_TAKEN, message, true, count, again);

@@ -14,6 +14,7 @@ import io.multiraft.operator.status.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,6 +161,16 @@ class BackupJobsTest {
               assertThat(failure.reason()).isEqualTo(Reason.BACKUP_FAILED);
               assertThat(failure.message()).contains("codec");
             });
+  }
+
+  @Test
+  void aFailureOfTheVolumeNamesItsCause() throws Exception {
+    BackupJobs.Job denied =
+        () -> {
+          throw new AccessDeniedException("/backups/default");
+        };
+    assertThat(seenAfter(denied).failure().orElseThrow().message())
+        .endsWith("/backups/default: permission denied.");
   }
 
   /** A group waits for a backup that somebody copies there. */

@@ -171,7 +171,7 @@ public final class RestoreCalls implements AutoCloseable {
           group, node, boot, AdminException.causeOf(e), nanoClock.getAsLong() - startNanos);
     } catch (IOException | RuntimeException e) {
       log.warn("{}: failed to read backup {}: {}", GroupPlan.name(group), name, e.toString());
-      return failed("it cannot be read: " + words(e));
+      return failed("it cannot be read: " + BackupSource.describe(e));
     }
   }
 
@@ -179,7 +179,9 @@ public final class RestoreCalls implements AutoCloseable {
       RaftGroup group, NodeView node, String boot, Throwable why, long tookNanos) {
     log.info("{}: restore failed: {}", GroupPlan.name(group), why.getMessage());
     if (!(why instanceof AdminException.Permanent refusal)) {
-      return ended(Optional.of(node.podName() + ": " + words(why)), PAUSE_FACTOR * tookNanos);
+      return ended(
+          Optional.of(node.podName() + ": " + BackupSource.describe(why)),
+          PAUSE_FACTOR * tookNanos);
     }
     return refusal.problem().reason().equals(EXISTS)
         ? ended(Optional.empty(), 0)
@@ -193,10 +195,6 @@ public final class RestoreCalls implements AutoCloseable {
   private State ended(Optional<String> failure, long pauseNanos) {
     long wait = Math.max(RETRY_INTERVAL.toNanos(), Math.min(pauseNanos, MAX_PAUSE.toNanos()));
     return new State.Ended(nanoClock.getAsLong() + wait, failure);
-  }
-
-  private static String words(Throwable failure) {
-    return failure.getMessage() == null ? failure.toString() : failure.getMessage();
   }
 
   /** Why the last call failed that has ended, if it did: the next one may do better. */

@@ -4,6 +4,8 @@ import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 
 /** The backups that new groups can begin with. Thread-safe. */
 public interface BackupSource {
@@ -35,4 +37,15 @@ public interface BackupSource {
 
   /** Forgets a group that is deleted. */
   void forget(RaftGroup group);
+
+  /** Why a backup or restore failed, for people. Two failures of a volume name only the path. */
+  static String describe(Throwable failure) {
+    if (failure instanceof NoSuchFileException) {
+      return failure.getMessage() + ": no such file";
+    }
+    if (failure instanceof AccessDeniedException) {
+      return failure.getMessage() + ": permission denied";
+    }
+    return failure.getMessage() == null ? failure.toString() : failure.getMessage();
+  }
 }

@@ -18,6 +18,7 @@ import io.multiraft.operator.observe.Views;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -146,6 +147,18 @@ class RestoreCallsTest {
     awaitEnd();
     assertThat(calls.failure("u")).isEmpty();
     assertThat(calls.refusal("u", NODE.boot())).isEmpty();
+  }
+
+  @Test
+  void saysThatAFileIsMissing() {
+    restoreAgain(1);
+    storage.add(
+        () -> {
+          throw new NoSuchFileException("/backups/ns/old/etcd.db");
+        });
+    awaitEnd();
+    assertThat(calls.failure("u"))
+        .contains("it cannot be read: /backups/ns/old/etcd.db: no such file");
   }
 
   @Test
