@@ -5,10 +5,11 @@ import io.multiraft.crds.StoredBackup;
 import io.multiraft.operator.backup.storage.BackupStorage;
 import io.multiraft.operator.group.model.BackupSource;
 import io.multiraft.operator.observe.Backoff;
+import io.multiraft.operator.observe.ClusterKey;
+import io.multiraft.operator.observe.ClusterLimiter;
 import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,22 +18,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists storages and takes backups outside the reconcilers' threads: at most {@value #AT_ONCE} of
- * each and as many retries of backups at a time, one for each name of a RaftBackup. Keeps each
- * result until a reconcile reads it. Thread-safe.
+ * Lists storages and takes backups outside the reconcilers' threads: one job at a time for each
+ * name of a RaftBackup. Keeps each result until a reconcile reads it. Thread-safe.
  */
 final class BackupJobs implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(BackupJobs.class);
-  private static final int AT_ONCE = 2;
+  private static final int MAX_LISTINGS = 2;
+
+  /** And as many retries. Each holds a part of its backup in memory. */
+  private static final int MAX_BACKUPS = 4;
+
+  private static final int MAX_BACKUPS_PER_CLUSTER = 2;
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
   private static final int LONGEST_END_SECONDS = 5;
 
@@ -133,23 +139,22 @@ final class BackupJobs implements AutoCloseable {
   /** Names with a job. A RaftBackup that is created again has the storage of the deleted one. */
   private final Set<String> busyNames = ConcurrentHashMap.newKeySet();
 
-  private final ScheduledExecutorService backups = threads("backup");
+  private final ExecutorService backups = ClusterLimiter.newPool("backup", MAX_BACKUPS);
+  private final ClusterLimiter backupLimiter = new ClusterLimiter(backups, MAX_BACKUPS_PER_CLUSTER);
 
   /** Restores wait for listings, so these must not queue behind backups. */
-  private final ScheduledExecutorService listings = threads("backup-listing");
+  private final ExecutorService listings = ClusterLimiter.newPool("backup-listing", MAX_LISTINGS);
 
   /** A storage that does not answer holds a thread for minutes at each try. */
-  private final ScheduledExecutorService retries = threads("backup-retry");
+  private final ExecutorService retries = ClusterLimiter.newPool("backup-retry", MAX_BACKUPS);
+
+  private final ClusterLimiter retryLimiter = new ClusterLimiter(retries, MAX_BACKUPS_PER_CLUSTER);
 
   /**
    * @param onEnd called when a job has ended, on its thread
    */
   BackupJobs(Consumer<RaftBackup> onEnd) {
     this.onEnd = onEnd;
-  }
-
-  private static ScheduledExecutorService threads(String name) {
-    return Executors.newScheduledThreadPool(AT_ONCE, new DefaultThreadFactory(name, true));
   }
 
   /** What was seen by another spec is forgotten: what failed may work now, and be elsewhere. */
@@ -179,30 +184,32 @@ final class BackupJobs implements AutoCloseable {
 
   /** Starts a listing, the only job of the RaftBackup until it has ended. */
   void beginListing(RaftBackup backup, Job job) {
-    begin(listings, Duration.ZERO, backup, job);
+    begin(listings, backup, job);
   }
 
   /** The same for a backup. It counts as running at once, and holds no thread while it waits. */
-  void beginBackup(Duration delay, RaftBackup backup, Job job) {
+  void beginBackup(Duration delay, ClusterKey cluster, RaftBackup backup, Job job) {
     boolean hasFailed = seen(backup).failure().filter(last -> last.count() > 0).isPresent();
-    begin(hasFailed ? retries : backups, delay, backup, job);
+    ClusterLimiter limiter = hasFailed ? retryLimiter : backupLimiter;
+    Executor delayed =
+        CompletableFuture.delayedExecutor(
+            delay.toNanos(), TimeUnit.NANOSECONDS, task -> limiter.execute(cluster, task));
+    begin(delayed, backup, job);
   }
 
-  private void begin(ScheduledExecutorService threads, Duration delay, RaftBackup backup, Job job) {
+  private void begin(Executor threads, RaftBackup backup, Job job) {
     Seen before = seen(backup);
     Long generation = backup.getMetadata().getGeneration();
     String uid = backup.getMetadata().getUid();
     byUid.put(uid, new Seen(generation, true, before.listing(), before.failure()));
     busyNames.add(name(backup));
-    threads.schedule(
+    threads.execute(
         () -> {
           Seen after = byUid.containsKey(uid) ? run(backup, job, before) : before;
           busyNames.remove(name(backup));
           byUid.replace(uid, after);
           onEnd.accept(backup);
-        },
-        delay.toNanos(),
-        TimeUnit.NANOSECONDS);
+        });
   }
 
   private static Seen run(RaftBackup backup, Job job, Seen before) {
@@ -254,7 +261,7 @@ final class BackupJobs implements AutoCloseable {
     retries.shutdownNow();
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_END_SECONDS);
     try {
-      for (ScheduledExecutorService threads : List.of(backups, retries)) {
+      for (ExecutorService threads : List.of(backups, retries)) {
         threads.awaitTermination(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException e) {

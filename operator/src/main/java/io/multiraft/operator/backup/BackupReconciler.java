@@ -127,7 +127,11 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
     }
     boolean isDue = next.filter(time -> !time.isAfter(now)).isPresent();
     if (mayBegin && isDue && !backup.getSpec().paused()) {
-      jobs.beginBackup(Schedule.delay(next.get(), now), backup, () -> taking.backUp(backup));
+      jobs.beginBackup(
+          Schedule.delay(next.get(), now),
+          taking.cluster(backup),
+          backup,
+          () -> taking.backUp(backup));
       seen = jobs.seen(backup);
     }
     BackupJobs.Seen latest = seen;

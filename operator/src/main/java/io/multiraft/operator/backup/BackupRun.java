@@ -233,6 +233,13 @@ public final class BackupRun {
     return null;
   }
 
+  /** The cluster of the group to back up; one without a name if there is no group. */
+  ClusterKey cluster(RaftBackup backup) {
+    return group(backup)
+        .map(GroupPlan::cluster)
+        .orElseGet(() -> new ClusterKey(backup.getMetadata().getNamespace(), ""));
+  }
+
   /** Whether there is a RaftGroup to back up. */
   boolean hasGroup(RaftBackup backup) {
     return group(backup).isPresent();

@@ -10,6 +10,7 @@ import io.multiraft.operator.admin.AdminApi;
 import io.multiraft.operator.backup.storage.BackupStorage;
 import io.multiraft.operator.backup.storage.VolumeStorage;
 import io.multiraft.operator.fake.FakeFleet;
+import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.status.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupJobsTest {
   private static final int PATIENCE_SECONDS = 30;
+  private static final ClusterKey CLUSTER = new ClusterKey("default", "demo");
 
   /** Keys that may not delete are common where backups are to be safe from everybody. */
   @Test
@@ -259,8 +261,8 @@ class BackupJobsTest {
     CompletableFuture<StorageListing> result = new CompletableFuture<>();
     CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
     try (BackupJobs jobs = new BackupJobs(ended::complete)) {
-      jobs.beginBackup(Duration.ZERO, resource("slow", "b"), result::join);
-      jobs.beginBackup(Duration.ZERO, resource("slower", "c"), result::join);
+      jobs.beginBackup(Duration.ZERO, CLUSTER, resource("slow", "b"), result::join);
+      jobs.beginBackup(Duration.ZERO, CLUSTER, resource("slower", "c"), result::join);
       jobs.beginListing(listed, () -> empty);
       assertThat(ended).succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS)).isSameAs(listed);
       result.complete(empty);
@@ -276,15 +278,16 @@ class BackupJobsTest {
       for (RaftBackup dead : List.of(resource("dead", "b"), resource("gone", "c"))) {
         jobs.beginBackup(
             Duration.ZERO,
+            CLUSTER,
             dead,
             () -> {
               throw new IOException("timed out");
             });
         assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isSameAs(dead);
-        jobs.beginBackup(Duration.ZERO, dead, hanging::join);
+        jobs.beginBackup(Duration.ZERO, CLUSTER, dead, hanging::join);
       }
       RaftBackup healthy = resource("once", "a");
-      jobs.beginBackup(Duration.ZERO, healthy, () -> empty);
+      jobs.beginBackup(Duration.ZERO, CLUSTER, healthy, () -> empty);
       assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isSameAs(healthy);
       jobs.beginListing(
           healthy,
@@ -296,6 +299,22 @@ class BackupJobsTest {
       assertThat(ended.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
           .as("a restore may wait for this one")
           .isSameAs(healthy);
+      hanging.complete(empty);
+    }
+  }
+
+  @Test
+  void hangingBackupsDoNotHoldUpAnotherCluster() {
+    StorageListing empty = new StorageListing(Instant.now(), List.of(), List.of());
+    CompletableFuture<StorageListing> hanging = new CompletableFuture<>();
+    CompletableFuture<RaftBackup> ended = new CompletableFuture<>();
+    try (BackupJobs jobs = new BackupJobs(ended::complete)) {
+      for (int i = 0; i < 10; i++) {
+        jobs.beginBackup(Duration.ZERO, CLUSTER, resource("hangs-" + i, "h" + i), hanging::join);
+      }
+      RaftBackup healthy = resource("once", "a");
+      jobs.beginBackup(Duration.ZERO, new ClusterKey("default", "other"), healthy, () -> empty);
+      assertThat(ended).succeedsWithin(Duration.ofSeconds(PATIENCE_SECONDS)).isSameAs(healthy);
       hanging.complete(empty);
     }
   }
