@@ -7,8 +7,8 @@ import io.multiraft.operator.group.model.BackupSource;
 import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.observe.ClusterKey;
+import io.multiraft.operator.observe.ClusterLimiter;
 import io.multiraft.operator.observe.NodeView;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -16,11 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -29,13 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends backups from their storage to the first members of new groups, at most {@value #AT_ONCE} at
- * a time for each cluster. Success shows in the node's stream. Thread-safe.
+ * Sends backups from their storage to the first members of new groups, at most {@value #MAX_CALLS}
+ * at a time, and {@value #MAX_CALLS_PER_CLUSTER} for each cluster. Success shows in the node's
+ * stream. Thread-safe.
  */
 public final class RestoreCalls implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RestoreCalls.class);
   public static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
-  private static final int AT_ONCE = 2;
+  private static final int MAX_CALLS = 16;
+  private static final int MAX_CALLS_PER_CLUSTER = 2;
 
   /**
    * After a node has failed to take a backup, the pause is so many times as long as the call took.
@@ -76,8 +74,10 @@ public final class RestoreCalls implements AutoCloseable {
   private final Map<String, State> byUid = new HashMap<>();
   private final LongSupplier nanoClock;
 
-  /** A node that hangs holds a thread for up to an hour, so clusters share none. */
-  private final Map<ClusterKey, ExecutorService> threads = new ConcurrentHashMap<>();
+  private final ExecutorService threads = ClusterLimiter.newPool("restore", MAX_CALLS);
+
+  /** A node that hangs holds a thread for up to an hour. */
+  private final ClusterLimiter limiter = new ClusterLimiter(threads, MAX_CALLS_PER_CLUSTER);
 
   /**
    * @param onAnswer called when a call has ended
@@ -106,33 +106,19 @@ public final class RestoreCalls implements AutoCloseable {
     if (first == null || !begin(uid, first.boot())) {
       return;
     }
-    threads
-        .computeIfAbsent(GroupPlan.cluster(group), cluster -> newThreads())
-        .execute(
-            () -> {
-              NodeView now = node.get();
-              State state =
-                  now != null && now.isPresent() && isUnderWay(uid)
-                      ? call(group, plan, now)
-                      : failed(first.podName() + " does not answer");
-              synchronized (this) {
-                byUid.replace(uid, state);
-              }
-              onAnswer.accept(GroupPlan.name(group));
-            });
-  }
-
-  private static ExecutorService newThreads() {
-    ThreadPoolExecutor pool =
-        new ThreadPoolExecutor(
-            AT_ONCE,
-            AT_ONCE,
-            1,
-            TimeUnit.MINUTES,
-            new LinkedBlockingQueue<>(), // at most one call for each group
-            new DefaultThreadFactory("restore", true));
-    pool.allowCoreThreadTimeOut(true);
-    return pool;
+    limiter.execute(
+        GroupPlan.cluster(group),
+        () -> {
+          NodeView now = node.get();
+          State state =
+              now != null && now.isPresent() && isUnderWay(uid)
+                  ? call(group, plan, now)
+                  : failed(first.podName() + " does not answer");
+          synchronized (this) {
+            byUid.replace(uid, state);
+          }
+          onAnswer.accept(GroupPlan.name(group));
+        });
   }
 
   /** Whether a call runs or waits for its turn; its end is reported. */
@@ -217,13 +203,13 @@ public final class RestoreCalls implements AutoCloseable {
     byUid.remove(uid);
   }
 
-  /** Forgets a deleted cluster; its threads end when they are idle. */
+  /** Forgets a deleted cluster. */
   public void forget(ClusterKey cluster) {
-    threads.remove(cluster);
+    limiter.forget(cluster);
   }
 
   @Override
   public void close() {
-    threads.values().forEach(ExecutorService::shutdownNow);
+    threads.shutdownNow();
   }
 }

@@ -21,9 +21,11 @@ import java.lang.reflect.Proxy;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -209,5 +211,29 @@ class RestoreCallsTest {
     }
     await().atMost(Duration.ofSeconds(30)).until(() -> opened.get() == 2);
     restoreAgain(3);
+  }
+
+  @Test
+  void limitsTheCallsOfAllClustersTogether() {
+    Set<Thread> callers = ConcurrentHashMap.newKeySet();
+    for (int cluster = 0; cluster < 20; cluster++) {
+      RaftGroup group = Serialization.clone(GROUP);
+      group.getMetadata().setUid("u" + cluster);
+      group.getMetadata().setNamespace("ns" + cluster);
+      calls.restore(
+          group,
+          GroupPlan.of(group).orElseThrow(),
+          () -> {
+            callers.add(Thread.currentThread());
+            return NODE;
+          });
+    }
+    for (int i = 0; i < 20; i++) {
+      storage.add(InputStream::nullInputStream);
+      answers.add(CompletableFuture.completedFuture(null));
+    }
+    await().atMost(Duration.ofSeconds(30)).until(() -> ended.size() == 20);
+    callers.remove(Thread.currentThread());
+    assertThat(callers).hasSize(16);
   }
 }
