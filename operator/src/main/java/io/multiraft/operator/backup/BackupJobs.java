@@ -136,6 +136,9 @@ final class BackupJobs implements AutoCloseable {
   private final Consumer<RaftBackup> onEnd;
   private final Map<String, Seen> byUid = new ConcurrentHashMap<>();
 
+  /** The RaftBackups whose job has not started, as they were when it was queued, by uid. */
+  private final Map<String, RaftBackup> queued = new ConcurrentHashMap<>();
+
   /** Names with a job. A RaftBackup that is created again has the storage of the deleted one. */
   private final Set<String> busyNames = ConcurrentHashMap.newKeySet();
 
@@ -203,9 +206,10 @@ final class BackupJobs implements AutoCloseable {
     String uid = backup.getMetadata().getUid();
     byUid.put(uid, new Seen(generation, true, before.listing(), before.failure()));
     busyNames.add(name(backup));
+    queued.put(uid, backup);
     threads.execute(
         () -> {
-          Seen after = byUid.containsKey(uid) ? run(backup, job, before) : before;
+          Seen after = queued.remove(uid) != null ? run(backup, job, before) : before;
           busyNames.remove(name(backup));
           byUid.replace(uid, after);
           onEnd.accept(backup);
@@ -250,7 +254,16 @@ final class BackupJobs implements AutoCloseable {
 
   /** Forgets a deleted RaftBackup, and skips its job unless that has started. */
   void forget(RaftBackup backup) {
+    queued.remove(backup.getMetadata().getUid());
     byUid.remove(backup.getMetadata().getUid());
+  }
+
+  /** Skips a job that waits with an older spec: it would ignore a pause or a higher keep. */
+  void skipOutdatedJob(RaftBackup backup) {
+    Long generation = backup.getMetadata().getGeneration();
+    queued.computeIfPresent(
+        backup.getMetadata().getUid(),
+        (uid, old) -> Objects.equals(old.getMetadata().getGeneration(), generation) ? old : null);
   }
 
   /** Cancels running jobs and waits a moment for them to delete what they have partly stored. */

@@ -102,6 +102,7 @@ public final class BackupReconciler implements Reconciler<RaftBackup> {
 
   private UpdateControl<RaftBackup> advance(RaftBackup cached) {
     RaftBackup backup = writer.freshest(cached);
+    jobs.skipOutdatedJob(backup);
     BackupJobs.Seen seen = jobs.seen(backup);
     Instant now = Instant.now();
     boolean mayBegin =

@@ -29,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupJobsTest {
   private static final int PATIENCE_SECONDS = 30;
@@ -234,6 +236,37 @@ class BackupJobsTest {
       assertThat(ended.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
       assertThat(ran).isFalse();
       assertThat(jobs.seen(resource("once", "d")).running()).isFalse();
+    }
+  }
+
+  /** It would delete backups although the user has paused it, or raised keep. */
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false"})
+  void aWaitingJobRunsOnlyWithTheCurrentSpec(long generation, boolean runs) throws Exception {
+    RaftBackup queued = resource("nightly", "a");
+    queued.getMetadata().setGeneration(1L);
+    RaftBackup current = resource("nightly", "a");
+    current.getMetadata().setGeneration(generation);
+    CompletableFuture<StorageListing> result = new CompletableFuture<>();
+    CountDownLatch ended = new CountDownLatch(3);
+    AtomicBoolean ran = new AtomicBoolean();
+    try (BackupJobs jobs = new BackupJobs(backup -> ended.countDown())) {
+      jobs.beginListing(resource("slow", "b"), result::join);
+      jobs.beginListing(resource("slower", "c"), result::join);
+      jobs.beginListing(
+          queued,
+          () -> {
+            ran.set(true);
+            return result.join();
+          });
+
+      jobs.skipOutdatedJob(current);
+      result.complete(new StorageListing(Instant.now(), List.of(), List.of()));
+
+      assertThat(ended.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+      assertThat(ran.get()).isEqualTo(runs);
+      assertThat(jobs.seen(current).running()).isFalse();
+      assertThat(jobs.seen(current).mustBeListed()).isEqualTo(!runs);
     }
   }
 
