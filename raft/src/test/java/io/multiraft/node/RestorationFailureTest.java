@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,48 @@ class RestorationFailureTest {
     RaftServer group = node.groups().byId(GROUP).orElseThrow();
     assertThat(group.read(machine -> ((OnDisk) machine).state.commands()).get(30, TimeUnit.SECONDS))
         .containsExactly("a", "b", "c");
+  }
+
+  /** Databases lock their directory. */
+  @Test
+  void opensOneStateMachineOnDiskAtATime() throws Exception {
+    Semaphore lock = new Semaphore(1);
+    class Locking extends OnDisk implements StateImporter {
+      @Override
+      public long open(Path directory) {
+        assertThat(lock.tryAcquire()).as("the directory is free").isTrue();
+        return super.open(directory);
+      }
+
+      @Override
+      public void restore(InputStream in) {}
+
+      @Override
+      public boolean recognizes(SourceFile file) {
+        return true;
+      }
+
+      @Override
+      public void convert(SourceFile file, OutputStream out) {}
+
+      @Override
+      public void close() {
+        lock.release();
+      }
+    }
+    start(groupId -> new Locking());
+
+    assertThat(restore(new byte[1])).isInstanceOf(AddResult.Created.class);
+  }
+
+  @Test
+  void refusesUnknownFileWithoutNamingItsPath() throws Exception {
+    start(groupId -> new CounterMachine());
+
+    assertThatThrownBy(() -> restore(new byte[1_000]))
+        .cause()
+        .isInstanceOf(GroupRestore.BadBackup.class)
+        .hasMessage("the file is damaged, compressed or no backup: not a snapshot");
   }
 
   @Test

@@ -16,11 +16,13 @@ import io.multiraft.node.log.snapshot.SnapshotReader;
 import io.multiraft.node.log.snapshot.SnapshotStore;
 import io.multiraft.node.log.snapshot.SnapshotWriter;
 import io.multiraft.node.log.snapshot.StateDirectory;
+import io.multiraft.node.log.snapshot.StoredSnapshot;
 import io.multiraft.node.raft.core.SnapshotMeta;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -134,20 +136,33 @@ public final class GroupRestore implements AutoCloseable {
   }
 
   private SnapshotMeta importOrCopy() throws IOException {
+    Optional<StoredSnapshot> imported = tryImport();
+    if (imported.isEmpty()) {
+      return copyBackup();
+    }
+    try (SnapshotReader in = imported.get().open()) {
+      verify(new CopyingInputStream(in, OutputStream.nullOutputStream()));
+    }
+    return imported.get().meta();
+  }
+
+  /** Empty unless the state machine recognizes the file as one of another system. */
+  private Optional<StoredSnapshot> tryImport() throws IOException {
     try (StateMachine machine = openTrial();
         FileLayer.OpenFile file = received.openRaw()) {
       if (machine instanceof StateImporter importer) {
         ReceivedFile source = new ReceivedFile(file);
         if (importer.recognizes(source)) {
-          return importState(importer, source);
+          return Optional.of(importState(importer, source));
         }
       }
     }
-    return copyBackup();
+    return Optional.empty();
   }
 
   /**
-   * Creates an empty state machine. One with a state on disk may be closed only once it is open.
+   * Creates an empty state machine. One with a state on disk may be closed only once it is open,
+   * and must be closed before the next, which gets the same directory.
    */
   private StateMachine openTrial() throws IOException {
     StateMachine trial = stateMachines.create(spec.groupId());
@@ -159,15 +174,13 @@ public final class GroupRestore implements AutoCloseable {
     return trial;
   }
 
-  private SnapshotMeta importState(StateImporter importer, ReceivedFile source) throws IOException {
+  private StoredSnapshot importState(StateImporter importer, ReceivedFile source)
+      throws IOException {
     SnapshotMeta meta = new SnapshotMeta(FIRST_INDEX, FIRST_TERM, spec.initialConfig());
     try (SnapshotWriter out = store.write(spec.groupId(), spec.uid(), meta)) {
       convert(importer, source, out);
-      try (SnapshotReader in = out.commit().open()) {
-        verify(new CopyingInputStream(in, OutputStream.nullOutputStream()));
-      }
+      return out.commit();
     }
-    return meta;
   }
 
   private static void convert(StateImporter importer, ReceivedFile source, SnapshotWriter out)
@@ -194,7 +207,7 @@ public final class GroupRestore implements AutoCloseable {
       }
       return meta;
     } catch (SnapshotDamagedException e) {
-      throw new BadBackup(e.getMessage(), e);
+      throw new BadBackup("the file is damaged, compressed or no backup: " + e.reason(), e);
     }
   }
 

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 public final class SnapshotDamagedException extends IOException {
   private static final long serialVersionUID = 1;
 
+  private final String reason;
+
   /**
    * @param file the damaged file
    * @param offset where in the file the damaged part starts
@@ -14,9 +16,16 @@ public final class SnapshotDamagedException extends IOException {
    */
   public SnapshotDamagedException(Path file, long offset, String reason) {
     super("damaged snapshot: " + file + " at offset " + offset + ": " + reason);
+    this.reason = reason;
   }
 
-  SnapshotDamagedException(String message) {
-    super(message);
+  SnapshotDamagedException(String reason) {
+    super(reason);
+    this.reason = reason;
+  }
+
+  /** What is wrong, without the file's path. */
+  public String reason() {
+    return reason;
   }
 }

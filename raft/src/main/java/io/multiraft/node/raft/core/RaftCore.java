@@ -314,7 +314,7 @@ public final class RaftCore {
    * it is the newest snapshot, for {@link RaftLog} and for the next start.
    *
    * @param term of the leader that sent it
-   * @return false if this member does not need it and the caller should delete it
+   * @return false if this member does not need it
    */
   public boolean installSnapshot(
       int fromServerId, long term, SnapshotMeta snapshot, long nowNanos) {
