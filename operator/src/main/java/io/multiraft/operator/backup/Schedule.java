@@ -32,6 +32,9 @@ final class Schedule {
   private static final String EVERY = "@every";
   private static final Duration SHORTEST = Duration.ofMinutes(1);
 
+  /** The longest duration that Go can write. */
+  private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
+
   /** Clocks differ; a backup that is dated further ahead comes from one that was wrong. */
   private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(5);
 
@@ -78,10 +81,7 @@ final class Schedule {
     if (schedule.startsWith(EVERY)) {
       return last.plus(interval(schedule.substring(EVERY.length()).strip()));
     }
-    // '?' is for programs that want a day left open; a CronJob takes it for '*'.
-    String fields = SHORT.getOrDefault(schedule, schedule).replace('?', '*');
-    // The parser takes Sunday for day 7, so a range that begins with it would run backwards.
-    fields = fields.replaceAll("(?i)sun-(?!sun|7)", "0-");
+    String fields = forParser(SHORT.getOrDefault(schedule, schedule));
     CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
     return ExecutionTime.forCron(parser.parse(fields))
         .nextExecution(last.atZone(ZoneOffset.UTC))
@@ -89,11 +89,22 @@ final class Schedule {
         .orElseThrow(() -> new IllegalArgumentException("no date matches it"));
   }
 
+  /** Rewrites what the parser would refuse, or read differently than a CronJob. */
+  private static String forParser(String fields) {
+    return fields
+        .replace('?', '*')
+        .replaceFirst("^\\*/60(?=\\s)", "0") // minutes
+        .replaceFirst("^(?<minutes>\\S+\\s+)\\*/24(?=\\s)", "${minutes}0") // hours
+        // Its week ends with Sunday as day 7, not with Saturday.
+        .replaceAll("(?<=[\\s,])([0-6]|\\p{Alpha}+)/(?=\\S+$)", "$1-6/")
+        .replaceAll("(?i)sun-(?!sun|7)", "0-");
+  }
+
   /** As Go writes it, such as {@code 1h30m}. */
   private static Duration interval(String text) {
     try {
       Duration interval = Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
-      if (interval.compareTo(SHORTEST) >= 0) {
+      if (interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0) {
         return interval;
       }
     } catch (DateTimeParseException e) {

@@ -87,6 +87,11 @@ class ScheduleTest {
     "0 3 * * sun-thu, 2026-12-20T03:00:00Z",
     "0 3 * * SUN-SAT, 2026-12-18T03:00:00Z",
     "0 3 * * sun-sun, 2026-12-20T03:00:00Z",
+    "0 3 * * mon/6, 2026-12-21T03:00:00Z",
+    "0 3 * * 1/3, 2026-12-21T03:00:00Z",
+    "*/60 * * * *, 2026-12-17T07:00:00Z",
+    "0 */24 * * *, 2026-12-18T00:00:00Z",
+    "*/24 * * * *, 2026-12-17T06:24:00Z",
     "0 3 ? * 1, 2026-12-21T03:00:00Z",
     "0 0 1 * 1, 2026-12-21T00:00:00Z",
     "0 0 29 2 *, 2028-02-29T00:00:00Z",
@@ -109,6 +114,7 @@ class ScheduleTest {
     "0 0 31 2 *, no date matches",
     "@every 10s, at least 1m",
     "@every day, such as 1h30m",
+    "@every 99999999999999h, such as 1h30m",
     "@every -2h, such as 1h30m"
   })
   void rejectsInvalidAndImpossibleSchedules(String schedule, String why) {
