@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -171,30 +173,40 @@ final class S3Storage implements BackupStorage {
 
   @Override
   public List<StoredBackup> list() throws IOException {
+    // Some storage merges slashes, and then lists objects under other names or not at all.
+    boolean expectsOwner = prefix.contains("//") && note(OWNER, MAX_OWNER_BYTES).isPresent();
+    Map<String, Long> sizes = call(this::sizesByName);
+    if (expectsOwner && !sizes.containsKey(OWNER)) {
+      throw new Unusable("the storage does not list objects under a prefix with '//'; use another");
+    }
     List<StoredBackup> found = new ArrayList<>();
-    call(
-        () -> {
-          ListObjectsV2Request all =
-              ListObjectsV2Request.builder().bucket(bucket).prefix(prefix).build();
-          int listed = 0;
-          for (ListObjectsV2Response page : client.listObjectsV2Paginator(all)) {
-            if (page.isTruncated() == null) { // a web page, say, would be an empty list
-              throw new Unusable("the server is not S3-compatible storage; check spec.s3.endpoint");
-            }
-            listed += Math.max(1, page.contents().size());
-            if (listed > MAX_LISTED) {
-              throw new Unusable(
-                  "the storage has more than %d objects under the prefix; use a prefix for backups only"
-                      .formatted(MAX_LISTED));
-            }
-            for (S3Object object : page.contents()) {
-              BackupName.stored(object.key().substring(prefix.length()), object.size())
-                  .ifPresent(found::add);
-            }
-          }
-          return null;
-        });
+    sizes.forEach((name, size) -> BackupName.stored(name, size).ifPresent(found::add));
     return BackupOrder.newestFirst(found, Instant.now());
+  }
+
+  /** Of the backups and {@link #OWNER}. */
+  private Map<String, Long> sizesByName() throws Unusable {
+    Map<String, Long> sizes = new LinkedHashMap<>();
+    ListObjectsV2Request all = ListObjectsV2Request.builder().bucket(bucket).prefix(prefix).build();
+    int listed = 0;
+    for (ListObjectsV2Response page : client.listObjectsV2Paginator(all)) {
+      if (page.isTruncated() == null) { // a web page, say, would be an empty list
+        throw new Unusable("the server is not S3-compatible storage; check spec.s3.endpoint");
+      }
+      listed += Math.max(1, page.contents().size());
+      if (listed > MAX_LISTED) {
+        throw new Unusable(
+            "the storage has more than %d objects under the prefix; use a prefix for backups only"
+                .formatted(MAX_LISTED));
+      }
+      for (S3Object object : page.contents()) {
+        String name = object.key().substring(prefix.length());
+        if (name.equals(OWNER) || BackupName.stored(name, 0).isPresent()) {
+          sizes.put(name, object.size());
+        }
+      }
+    }
+    return sizes;
   }
 
   @Override
