@@ -79,8 +79,8 @@ public final class PartialSnapshot {
         throw new SnapshotDamagedException(
             pendingFile.path(), 0, "the received snapshot is not the announced one");
       }
-      if (!header.uid().equals(uid)) {
-        throw new SnapshotDamagedException(
+      if (!header.uid().equals(uid)) { // no damage, so the leader must not take another
+        throw new IOException(
             "the leader's snapshot has uid %s, but this member has %s; all members need the same"
                 .formatted(header.uid(), uid));
       }

@@ -204,7 +204,7 @@ class SnapshotStoreTest {
       }
       partial.append(0, sent);
       assertThatThrownBy(partial::commit)
-          .isInstanceOf(SnapshotDamagedException.class)
+          .isExactlyInstanceOf(kind == 1 ? IOException.class : SnapshotDamagedException.class)
           .hasMessageContaining(kind == 1 ? "has uid uid, but this member has other" : "damaged");
       assertThat(files.list(DIRECTORY)).isEmpty();
     }
