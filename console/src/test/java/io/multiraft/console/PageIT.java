@@ -3,6 +3,7 @@ package io.multiraft.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.multiraft.console.FakeCluster.Group;
 import io.multiraft.console.source.ClusterSource;
 import io.multiraft.console.source.LocalNodes;
@@ -369,10 +370,11 @@ class PageIT {
     assertThat(page.text(".tree")).doesNotContain("apple");
   }
 
-  @Test
-  void knowsItsGroupsAgainAfterAnInterruptedReset() throws Exception {
-    open(1, 1);
-    String script =
+  /**
+   * Runs statements with a new {@code store}, whose {@code source} sends what they {@code tell}.
+   */
+  private JsonNode evalWithStore(String statements) throws Exception {
+    return page.eval(
         """
         (async () => {
           const {Store} = await import(new URL("store.js", location));
@@ -382,23 +384,33 @@ class PageIT {
               super();
               source = this;
             }
+            close() {}
           };
           const tell = (type, data = null) => source.dispatchEvent(new MessageEvent(type, {data: JSON.stringify(data)}));
-          const rows = ["a", "b"].map(key => ({key, namespace: "default", name: key, leader: 1, members: []}));
           const store = new Store();
-          store.open("demo");
-          tell("reset");
-          tell("groups", rows);
-          tell("done");
-          const before = store.groups.get("b");
-          tell("reset");
-          tell("groups", rows.slice(0, 1));
-          tell("reset");
-          tell("groups", rows);
-          tell("done");
-          return store.groups.get("b") === before;
-        })()""";
-    assertThat(page.eval(script).asBoolean()).isTrue();
+          %s
+        })()"""
+            .formatted(statements));
+  }
+
+  @Test
+  void knowsItsGroupsAgainAfterAnInterruptedReset() throws Exception {
+    open(1, 1);
+    String script =
+        """
+        const rows = ["a", "b"].map(key => ({key, namespace: "default", name: key, leader: 1, members: []}));
+        store.open("demo");
+        tell("reset");
+        tell("groups", rows);
+        tell("done");
+        const before = store.groups.get("b");
+        tell("reset");
+        tell("groups", rows.slice(0, 1));
+        tell("reset");
+        tell("groups", rows);
+        tell("done");
+        return store.groups.get("b") === before;""";
+    assertThat(evalWithStore(script).asBoolean()).isTrue();
   }
 
   @Test
@@ -488,39 +500,26 @@ class PageIT {
     open(1, 1);
     String script =
         """
-        (async () => {
-          const {Store} = await import(new URL("store.js", location));
-          let source;
-          window.EventSource = class extends EventTarget {
-            constructor() {
-              super();
-              source = this;
-            }
-            close() {}
-          };
-          const tell = (type, data = null) => source.dispatchEvent(new MessageEvent(type, {data: JSON.stringify(data)}));
-          const store = new Store();
-          const connect = writes => {
-            store.open("demo");
-            tell("reset");
-            tell("groups", [{key: "a", namespace: "default", name: "a", leader: 1, members: []}]);
-            tell("usage", [{key: "a", writes, reads: 0}]);
-            tell("done");
-          };
-          const sample = () => {
-            store.sample();
-            return [...store.groups.get("a").samples.writes];
-          };
-          connect(5);
-          sample();
-          const live = sample();
-          %s;
-          const down = sample();
-          connect(7);
-          return [live, down, sample()];
-        })()"""
+        const connect = writes => {
+          store.open("demo");
+          tell("reset");
+          tell("groups", [{key: "a", namespace: "default", name: "a", leader: 1, members: []}]);
+          tell("usage", [{key: "a", writes, reads: 0}]);
+          tell("done");
+        };
+        const sample = () => {
+          store.sample();
+          return [...store.groups.get("a").samples.writes];
+        };
+        connect(5);
+        sample();
+        const live = sample();
+        %s;
+        const down = sample();
+        connect(7);
+        return [live, down, sample()];"""
             .formatted(interruption);
-    assertThat(page.eval(script)).hasToString("[[5,5],[5,5],[7]]");
+    assertThat(evalWithStore(script)).hasToString("[[5,5],[5,5],[7]]");
   }
 
   @Test
