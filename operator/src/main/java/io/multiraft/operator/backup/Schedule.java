@@ -95,8 +95,8 @@ final class Schedule {
         .replace('?', '*')
         .replaceFirst("^\\*/60(?=\\s)", "0") // minutes
         .replaceFirst("^(?<minutes>\\S+\\s+)\\*/24(?=\\s)", "${minutes}0") // hours
-        // Its week ends with Sunday as day 7, not with Saturday.
-        .replaceAll("(?<=[\\s,])([0-6]|\\p{Alpha}+)/(?=\\S+$)", "$1-6/")
+        // Its week ends with Sunday as day 7, not with Saturday. A range takes no step of 7.
+        .replaceAll("(?<=[\\s,])([0-6]|\\p{Alpha}+)/(?!0*7)(?=\\S+$)", "$1-6/")
         .replaceAll("(?i)sun-(?!sun|7)", "0-");
   }
 
