@@ -5,7 +5,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
@@ -24,8 +23,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Converts between the messages of etcd's API and JSON, with the names of fields as in etcd. */
 final class JsonMessages {
@@ -42,7 +43,6 @@ final class JsonMessages {
 
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .streamReadConstraints(
               StreamReadConstraints.builder()
                   .maxTokenCount(MAX_TOKENS)
@@ -107,13 +107,17 @@ final class JsonMessages {
    * take too long for.
    */
   private static void checkFields(JsonParser parser, Descriptor type) throws IOException {
+    Set<String> seen = new HashSet<>();
     while (parser.nextToken() == JsonToken.FIELD_NAME) {
-      Optional<FieldDescriptor> field = findField(type, parser.currentName());
+      String name = parser.currentName();
+      Optional<FieldDescriptor> field = findField(type, name);
       parser.nextToken();
-      if (field.isPresent()) {
+      if (field.isEmpty()) {
+        parser.skipChildren();
+      } else if (seen.add(name)) {
         checkValue(parser, field.get());
       } else {
-        parser.skipChildren();
+        throw new InvalidProtocolBufferException("Duplicate field '" + name + "'");
       }
     }
   }

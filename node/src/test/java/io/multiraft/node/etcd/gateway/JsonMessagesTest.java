@@ -93,6 +93,13 @@ class JsonMessagesTest {
   }
 
   @Test
+  void ignoresUnknownFieldsThatOccurTwice() throws Exception {
+    Descriptor type = PutRequest.getDescriptor();
+    assertThat(parse("{'//':'a','key':'YQ==','//':{'key':1,'key':2}}", type))
+        .isEqualTo(parse("{'key':'YQ=='}", type));
+  }
+
+  @Test
   void acceptsNumbersAndBase64ThatLooksLikeOne() throws Exception {
     String digits = "1".repeat(400);
     String json =
