@@ -134,7 +134,9 @@ public final class NuRaftSnapshotReceiver {
 
   private void store(RequestFrame request, SnapshotSyncRequest object, Responder responder) {
     boolean begins = object.offset() == 0;
-    if (current != null && (begins || !current.isOf(request, object.snapshot()))) {
+    if (current != null
+        && !current.hasLastObject
+        && (begins || !current.isOf(request, object.snapshot()))) {
       current.end();
     }
     if (current == null && begins && !stopped && context.receiving().tryAcquire()) {
@@ -152,6 +154,7 @@ public final class NuRaftSnapshotReceiver {
       responder.respond(answer(request, true, transfer.nextObject));
     } else {
       transfer.busy = true;
+      transfer.hasLastObject = object.done();
       transfer.lastHeardNanos = loop.nanoTime();
       context.pools().longTasks().execute(() -> transfer.write(request, object, responder));
     }
@@ -206,6 +209,10 @@ public final class NuRaftSnapshotReceiver {
     private OutputStream out;
     private ObjectSnapshots.Receiver receiver;
     private long nextObject;
+
+    /** Then it goes on if the leader starts again: the next attempt would take as long to end. */
+    private boolean hasLastObject;
+
     private boolean busy;
     private boolean ended;
     private long lastHeardNanos;
