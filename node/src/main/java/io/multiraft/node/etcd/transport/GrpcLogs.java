@@ -1,22 +1,35 @@
 package io.multiraft.node.etcd.transport;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.StatusRuntimeException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Stops gRPC from logging a stack trace for each HTTP/2 protocol error: any client could fill the
- * disk. The port's metrics count them.
+ * Stops gRPC from logging a stack trace for each HTTP/2 protocol error, and for each request that
+ * is too large or malformed: any client could fill the disk. Metrics count them.
  */
 public final class GrpcLogs {
   // kept in fields, since a logger loses its settings when it is garbage collected
   private static final Logger CONNECTIONS =
       Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
   private static final Logger STREAMS = Logger.getLogger("io.grpc.netty.NettyServerHandler");
+  private static final Logger FRAMING = Logger.getLogger("io.grpc.netty.NettyServerStream");
+  private static final Logger CALLS = Logger.getLogger("io.grpc.internal.SerializingExecutor");
 
   private GrpcLogs() {}
 
   public static void quieten() {
     CONNECTIONS.setLevel(Level.OFF);
     STREAMS.setFilter(entry -> !"Stream Error".equals(entry.getMessage()));
+    FRAMING.setFilter(entry -> !(entry.getThrown() instanceof RuntimeException));
+    CALLS.setFilter(entry -> !isUnreadableRequest(entry.getThrown()));
+  }
+
+  /** gRPC parses a request in the same task that runs the service, whose errors are logged. */
+  private static boolean isUnreadableRequest(Throwable thrown) {
+    return thrown instanceof StatusRuntimeException status
+        && (status.getCause() instanceof InvalidProtocolBufferException
+            || status.getMessage().contains("gRPC message exceeds maximum size"));
   }
 }
