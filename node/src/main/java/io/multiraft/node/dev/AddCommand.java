@@ -1,5 +1,6 @@
 package io.multiraft.node.dev;
 
+import io.multiraft.node.process.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class AddCommand implements Callable<Integer> {
       System.out.println("Group " + name + " is ready:\n\n  " + etcdctl + " get --prefix ''\n");
       return CommandLine.ExitCode.OK;
     } catch (IOException e) {
-      System.err.println("multiraft-node dev: " + e.getMessage());
+      System.err.println("multiraft-node dev: " + NodeProcess.describe(e));
       return CommandLine.ExitCode.SOFTWARE;
     }
   }

@@ -100,7 +100,7 @@ public final class DevCommand implements Callable<Integer> {
           ? runOne(directory, cluster, screen)
           : runMany(directory, cluster, screen);
     } catch (IOException e) {
-      System.err.println("multiraft-node dev: " + e.getMessage());
+      System.err.println("multiraft-node dev: " + NodeProcess.describe(e));
       return CommandLine.ExitCode.SOFTWARE;
     }
   }

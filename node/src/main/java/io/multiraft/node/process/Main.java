@@ -112,7 +112,7 @@ public final class Main implements Callable<Integer> {
       running = start();
     } catch (IOException e) {
       Logger log = LoggerFactory.getLogger(Main.class);
-      log.error("Cannot start: {}", e.getMessage());
+      log.error("Cannot start: {}", NodeProcess.describe(e));
       log.debug("Cannot start", e);
       return CommandLine.ExitCode.SOFTWARE;
     }

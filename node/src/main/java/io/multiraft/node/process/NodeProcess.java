@@ -3,12 +3,29 @@ package io.multiraft.node.process;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine;
 
 /** Ties a node to the lifetime of its process. */
 public final class NodeProcess {
   private NodeProcess() {}
+
+  /** Says why a node cannot start. The message of these exceptions is only the file's name. */
+  public static String describe(IOException failure) {
+    if (failure instanceof AccessDeniedException) {
+      return failure.getMessage() + ": permission denied";
+    }
+    if (failure instanceof NoSuchFileException) {
+      return failure.getMessage() + ": no such file or directory";
+    }
+    if (failure instanceof FileAlreadyExistsException) {
+      return failure.getMessage() + ": a file with this name is in the way";
+    }
+    return failure.getMessage();
+  }
 
   /** Exits when {@code input} ends, which happens when the process that writes to it exits. */
   public static void exitWhenInputEnds(InputStream input) {

@@ -133,7 +133,7 @@ public final class SingleCommand implements Callable<Integer> {
     try {
       launcher = launch();
     } catch (IOException e) {
-      LOG.error("Cannot start: {}", e.getMessage());
+      LOG.error("Cannot start: {}", NodeProcess.describe(e));
       LOG.debug("Cannot start", e);
       return CommandLine.ExitCode.SOFTWARE;
     }

@@ -167,6 +167,14 @@ class DevCommandIT {
   }
 
   @Test
+  void saysWhatIsWrongWithItsDirectory() throws Exception {
+    Path file = Files.createFile(directory.resolve("data"));
+
+    assertThat(start("--port=" + port).waitFor()).isEqualTo(1);
+    assertThat(screen()).content().contains(file + ": a file with this name is in the way");
+  }
+
+  @Test
   void reportsPortInUse() throws Exception {
     try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       Process process = start("--port=" + other.getLocalPort());
