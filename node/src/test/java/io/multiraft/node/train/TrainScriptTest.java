@@ -74,6 +74,24 @@ class TrainScriptTest {
   }
 
   @Test
+  void oldJavaStartsTheProgramThatSaysWhatItNeeds() throws Exception {
+    Files.writeString(
+        release.resolve("bin/java"),
+        """
+        #!/bin/sh
+        case $* in *-Xlog:aot*) exit 1 ;; esac
+        echo needs a newer Java
+        exit 1
+        """);
+
+    Process script = train("--seconds=1");
+
+    assertThat(script.inputReader().readLine()).isEqualTo("needs a newer Java");
+    assertThat(script.waitFor()).isEqualTo(1);
+    assertOnlyCacheIs("old");
+  }
+
+  @Test
   void aSignalStopsJavaAndKeepsTheCache() throws Exception {
     Process script = train("--seconds=600");
     ProcessHandle java =
