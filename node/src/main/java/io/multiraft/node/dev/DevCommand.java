@@ -94,7 +94,6 @@ public final class DevCommand implements Callable<Integer> {
       directory.create();
       DevCluster cluster = cluster(directory);
       checkPorts(cluster);
-      directory.save(cluster);
       screen.print(new DevOutput(directory, cluster).starting());
       return cluster.nodes() == 1
           ? runOne(directory, cluster, screen)
@@ -154,12 +153,14 @@ public final class DevCommand implements Callable<Integer> {
             new FileOutputStream(directory.log(1).toFile(), true), true, StandardCharsets.UTF_8);
     System.setOut(log);
     RunningNode running = starter.start(DevNodes.options(directory, cluster, 1));
+    directory.save(cluster); // not before: another 'dev' may run here, at other ports
     createDefaultGroup(new LocalGroups(running.node(), cluster), directory, cluster, screen);
     return NodeProcess.runUntilShutdown(running.stop());
   }
 
   private int runMany(DevDirectory directory, DevCluster cluster, PrintStream screen)
       throws IOException, InterruptedException {
+    directory.save(cluster);
     DevNodes running = DevNodes.start(directory, cluster, screen);
     RemoteGroups groups = new RemoteGroups(cluster, Files.readString(directory.token()).trim());
     long start = System.nanoTime();

@@ -175,6 +175,15 @@ class DevCommandIT {
   }
 
   @Test
+  void secondStartKeepsThePortOfTheRunningCluster() throws Exception {
+    awaitReady(start("--port=" + port));
+
+    assertThat(start("--port=" + (port + 1)).waitFor()).isEqualTo(1);
+    assertThat(new DevDirectory(directory.resolve("data")).cluster())
+        .hasValue(new DevCluster(1, port));
+  }
+
+  @Test
   void reportsPortInUse() throws Exception {
     try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       Process process = start("--port=" + other.getLocalPort());
