@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code multiraft-node dev add}: adds a group to the running cluster. */
@@ -27,11 +28,16 @@ final class AddCommand implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      defaultValue = DevCommand.DEFAULT_DIRECTORY,
       description = "Directory of the cluster; default multiraft-dev.")
   private Path data;
 
+  @ParentCommand private DevCommand dev;
   @Spec private CommandLine.Model.CommandSpec spec;
+
+  /** {@code --data} may also stand before {@code add}. */
+  DevDirectory directory() {
+    return new DevDirectory(data != null ? data : dev.data());
+  }
 
   @Override
   public Integer call() throws InterruptedException {
@@ -40,7 +46,7 @@ final class AddCommand implements Callable<Integer> {
           spec.commandLine(),
           "a group's name has up to 63 small letters, digits and '-', not first or last: " + name);
     }
-    DevDirectory directory = new DevDirectory(data);
+    DevDirectory directory = directory();
     try {
       DevCluster cluster =
           directory
@@ -48,7 +54,7 @@ final class AddCommand implements Callable<Integer> {
               .orElseThrow(
                   () ->
                       new IOException(
-                          "no cluster is in " + data + ": start one with 'multiraft-node dev'"));
+                          "no cluster is in " + directory.root() + ": start one with 'multiraft-node dev'"));
       int id = new RemoteGroups(cluster, Files.readString(directory.token()).trim()).add(name);
       String etcdctl = new DevOutput(directory, cluster).etcdctl(id);
       System.out.println("Group " + name + " is ready:\n\n  " + etcdctl + " get --prefix ''\n");

@@ -86,6 +86,10 @@ public final class DevCommand implements Callable<Integer> {
     this.starter = starter;
   }
 
+  Path data() {
+    return data;
+  }
+
   @Override
   public Integer call() throws InterruptedException {
     PrintStream screen = System.out;

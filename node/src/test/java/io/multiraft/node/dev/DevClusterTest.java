@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** Ports and messages of a development cluster. */
 class DevClusterTest {
@@ -28,6 +29,15 @@ class DevClusterTest {
     assertThatThrownBy(() -> new DevCluster(nodes, port))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(option);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"add a, multiraft-dev", "add a --data=other, other", "--data=other add a, other"})
+  void addsToTheClusterThatIsNamed(String arguments, Path root) {
+    CommandLine dev = new CommandLine(new DevCommand(options -> null));
+    dev.parseArgs(arguments.split(" "));
+    AddCommand add = dev.getSubcommands().get("add").getCommand();
+    assertThat(add.directory()).isEqualTo(new DevDirectory(root));
   }
 
   @Test
