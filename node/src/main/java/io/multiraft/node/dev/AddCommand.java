@@ -4,6 +4,7 @@ import io.multiraft.node.process.NodeProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -55,8 +56,20 @@ final class AddCommand implements Callable<Integer> {
                   () ->
                       new IOException(
                           "no cluster is in " + directory.root() + ": start one with 'multiraft-node dev'"));
-      int id = new RemoteGroups(cluster, Files.readString(directory.token()).trim()).add(name);
-      String etcdctl = new DevOutput(directory, cluster).etcdctl(id);
+      RemoteGroups groups = new RemoteGroups(cluster, Files.readString(directory.token()).trim());
+      OptionalInt port = GroupPorts.portOf(cluster.port(), groups.idOf(name));
+      // asked before the node opens the port; afterwards it is in use either way
+      boolean taken = port.isPresent() && !groups.has(name) && DevCluster.isInUse(port.getAsInt());
+      int id = groups.add(name);
+      DevOutput text = new DevOutput(directory, cluster);
+      if (taken) {
+        System.out.println(
+            "Another program uses port "
+                + port.getAsInt()
+                + ". Stop it and restart 'dev',"
+                + " or use the name below if this machine resolves it.");
+      }
+      String etcdctl = taken ? text.etcdctlByName(name) : text.etcdctl(id);
       System.out.println("Group " + name + " is ready:\n\n  " + etcdctl + " get --prefix ''\n");
       return CommandLine.ExitCode.OK;
     } catch (IOException e) {

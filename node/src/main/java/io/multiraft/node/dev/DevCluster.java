@@ -1,5 +1,9 @@
 package io.multiraft.node.dev;
 
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -22,6 +26,15 @@ record DevCluster(int nodes, int port) {
     }
     if (port < 1 || port + nodes > 0xffff) {
       throw new IllegalArgumentException("--port must be a port with room for the others above it");
+    }
+  }
+
+  static boolean isInUse(int port) throws IOException {
+    try {
+      new ServerSocket(port, 1, InetAddress.getByName(HOST)).close();
+      return false;
+    } catch (BindException e) {
+      return true;
     }
   }
 

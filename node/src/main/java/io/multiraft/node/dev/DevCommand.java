@@ -5,9 +5,6 @@ import io.multiraft.node.runtime.MultiraftNode;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,15 +133,11 @@ public final class DevCommand implements Callable<Integer> {
   /** Checked before any node is started, so that the error is printed and not just logged. */
   private static void checkPorts(DevCluster cluster) throws IOException {
     for (int node = 1; node <= cluster.nodes(); node++) {
-      try (ServerSocket probe =
-          new ServerSocket(cluster.port(node), 1, InetAddress.getByName(DevCluster.HOST))) {
-        probe.getLocalPort();
-      } catch (BindException e) {
+      if (DevCluster.isInUse(cluster.port(node))) {
         throw new IOException(
             "%s is in use, perhaps by etcd or another 'dev': stop that program, or choose other ports"
                     .formatted(cluster.address(node))
-                + " with --port",
-            e);
+                + " with --port");
       }
     }
   }

@@ -56,13 +56,17 @@ record DevOutput(DevDirectory directory, DevCluster cluster) {
   String etcdctl(int groupId) {
     List<String> endpoints = cluster.endpoints(groupId);
     if (endpoints.isEmpty()) {
-      // the group has no port of its own
-      return "etcdctl --endpoints=http://<group>.localhost:" + cluster.port();
+      return etcdctlByName("<group>");
     }
     String first = endpoints.get(0);
     return first.equals(DevCluster.HOST + ":" + DevCluster.DEFAULT_PORT)
         ? "etcdctl"
         : "etcdctl --endpoints=" + first;
+  }
+
+  /** For a group without a port of its own. */
+  String etcdctlByName(String group) {
+    return "etcdctl --endpoints=http://" + group + ".localhost:" + cluster.port();
   }
 
   /** The command as typed by the user. */

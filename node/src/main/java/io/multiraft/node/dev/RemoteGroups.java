@@ -46,6 +46,10 @@ final class RemoteGroups implements GroupCreator {
     return id;
   }
 
+  boolean has(String name) throws IOException {
+    return existing(name) != null;
+  }
+
   /** Whether the node responds. */
   boolean answers(int node) throws IOException {
     try {

@@ -184,6 +184,19 @@ class DevCommandIT {
   }
 
   @Test
+  void addDoesNotPrintThePortOfAnotherProgram() throws Exception {
+    awaitReady(start("--port=" + port));
+    try (ServerSocket other =
+        new ServerSocket(port + GroupPorts.STEP, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(start("add", "team-a").waitFor()).isZero();
+      assertThat(screen())
+          .content()
+          .contains("--endpoints=http://team-a.localhost:" + port)
+          .doesNotContain("127.0.0.1:" + other.getLocalPort());
+    }
+  }
+
+  @Test
   void reportsPortInUse() throws Exception {
     try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       Process process = start("--port=" + other.getLocalPort());
