@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +39,8 @@ final class ClusterDisk implements FileLayer {
   private final Path copies;
   private volatile SimulatedFiles memory = new SimulatedFiles();
   private volatile boolean full;
-  private volatile long syncMillis;
+  private long syncMillis;
+  private boolean off;
 
   /**
    * @param directory for temporary files
@@ -53,8 +55,24 @@ final class ClusterDisk implements FileLayer {
     return directory;
   }
 
-  void slow(Duration sync) {
+  /** Also affects the syncs that have begun. */
+  synchronized void slow(Duration sync) {
     syncMillis = sync.toMillis();
+    notifyAll();
+  }
+
+  private synchronized void awaitSync() throws InterruptedException {
+    long startNanos = System.nanoTime();
+    long spentMillis = 0;
+    while (!off && spentMillis < syncMillis) {
+      wait(syncMillis - spentMillis);
+      spentMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+  }
+
+  private synchronized void setOff(boolean off) {
+    this.off = off;
+    notifyAll();
   }
 
   void fill(boolean on) {
@@ -68,11 +86,13 @@ final class ClusterDisk implements FileLayer {
   /** Nothing reaches the disk any more. */
   void powerOff() {
     memory.powerOff();
+    setOff(true);
   }
 
   /** The node has ended; of what was not synced, some is lost. */
   void losePower() throws IOException {
     memory = memory.afterPowerCut(new SplittableRandom());
+    setOff(false);
     Path states = directory.resolve(STATES);
     if (Files.exists(states)) {
       real.deleteDirectory(states);
@@ -243,7 +263,7 @@ final class ClusterDisk implements FileLayer {
     @Override
     public void sync() throws IOException {
       try {
-        Thread.sleep(syncMillis);
+        awaitSync();
       } catch (InterruptedException e) {
         throw new IOException(e);
       }

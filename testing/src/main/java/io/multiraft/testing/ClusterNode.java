@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -148,6 +149,7 @@ final class ClusterNode {
   }
 
   synchronized void close() {
+    disk.slow(Duration.ZERO);
     running.ifPresent(node -> node.shutdown(0));
     running = Optional.empty();
     try {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class TestClusterTest {
   private static final Command<String, Long> ADD = Command.of(1, STRING, LONG);
@@ -86,6 +87,34 @@ class TestClusterTest {
       cluster.get(cluster.server(isolated, 1).readBarrier());
       assertThat(cluster.server(isolated, 1).status().role()).isEqualTo(Role.FOLLOWER);
     }
+  }
+
+  @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void healKillAndCloseEndASlowSync() {
+    try (TestCluster cluster = TestCluster.start(3)) {
+      RaftGroup counters = counters(cluster);
+      int follower = stallAFollower(cluster, counters);
+      cluster.heal();
+      cluster.kill(follower % 3 + 1); // writes need the follower now
+      cluster.get(counters.write(ADD, "apples"));
+      cluster.restart(follower % 3 + 1);
+
+      follower = stallAFollower(cluster, counters);
+      cluster.kill(follower);
+      cluster.heal();
+      cluster.restart(follower);
+
+      stallAFollower(cluster, counters);
+    }
+  }
+
+  /** Returns a node whose disk takes a day for the last write. */
+  private static int stallAFollower(TestCluster cluster, RaftGroup counters) {
+    int follower = cluster.leader(1) == 3 ? 2 : 3; // requests go through node 1
+    cluster.slowDisk(follower, Duration.ofDays(1));
+    cluster.get(counters.write(ADD, "apples"));
+    return follower;
   }
 
   @Test
