@@ -269,7 +269,7 @@ public final class TestCluster implements AutoCloseable {
 
   /**
    * Leaves a node hardly any disk space, until {@link #heal}. The groups that it leads refuse
-   * writes.
+   * writes once it has noticed, which takes about a second.
    */
   public void fillDisk(int node) {
     history.add("the disk of node " + node + " is nearly full");

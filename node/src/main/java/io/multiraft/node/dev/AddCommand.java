@@ -55,7 +55,9 @@ final class AddCommand implements Callable<Integer> {
               .orElseThrow(
                   () ->
                       new IOException(
-                          "no cluster is in " + directory.root() + ": start one with 'multiraft-node dev'"));
+                          "no cluster is in "
+                              + directory.root()
+                              + ": start one with 'multiraft-node dev'"));
       RemoteGroups groups = new RemoteGroups(cluster, Files.readString(directory.token()).trim());
       OptionalInt port = GroupPorts.portOf(cluster.port(), groups.idOf(name));
       // asked before the node opens the port; afterwards it is in use either way

@@ -89,7 +89,9 @@ public final class SingleCommand implements Callable<Integer> {
       names = "--snapshot-distance",
       paramLabel = "N",
       defaultValue = "20000",
-      description = "Entries after which a snapshot is taken, 0 for never; default 20000.")
+      description =
+          "Entries after which a snapshot is taken, 0 for no limit; default 20000. One is also"
+              + " taken after 64 MiB of commands.")
   private int snapshotDistance;
 
   @Option(
