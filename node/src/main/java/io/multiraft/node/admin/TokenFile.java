@@ -59,6 +59,9 @@ public final class TokenFile {
 
   private void read(Path file) throws IOException {
     FileTime modified = Files.getLastModifiedTime(file);
+    if (Files.isDirectory(file)) {
+      throw new IOException("token file " + file + " is a directory");
+    }
     if (Files.size(file) > MAX_TOKEN_BYTES) {
       throw new IOException("token file " + file + " is larger than " + MAX_TOKEN_BYTES + " bytes");
     }

@@ -7,6 +7,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,5 +48,12 @@ class TokenFileTest {
     assertThatThrownBy(() -> save(text, charset))
         .hasMessageContaining(directory.resolve("token").toString())
         .hasMessageContaining(cause);
+  }
+
+  /** A Secret that is mounted without subPath is a directory. */
+  @Test
+  void namesADirectoryThatIsGivenAsTheFile() {
+    assertThatThrownBy(() -> new TokenFile(Optional.of(directory)))
+        .hasMessage("token file " + directory + " is a directory");
   }
 }

@@ -36,6 +36,9 @@ public record TlsContents(byte[] certificateChain, byte[] privateKey, byte[] tru
 
   /** Reads a file of limited size. */
   public static byte[] read(Path file) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IOException(file + " is a directory");
+    }
     try (InputStream in = Files.newInputStream(file)) {
       byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
       if (bytes.length > MAX_FILE_BYTES) {

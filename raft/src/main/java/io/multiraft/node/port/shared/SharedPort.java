@@ -12,6 +12,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -93,7 +94,11 @@ public final class SharedPort implements AutoCloseable {
     port[0] = new SharedPort(bound.channel());
     ChannelFuture listening = bound.channel().bind(address).awaitUninterruptibly();
     if (!listening.isSuccess()) {
-      throw new IOException("cannot listen on " + address, listening.cause());
+      Throwable why = listening.cause();
+      throw new IOException(
+          "cannot listen on %s: %s"
+              .formatted(address, Objects.requireNonNullElse(why.getMessage(), why.toString())),
+          why);
     }
     return port[0];
   }
