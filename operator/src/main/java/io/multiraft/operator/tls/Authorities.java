@@ -21,6 +21,11 @@ public record Authorities(List<Authority> all) {
   /** How long an authority is trusted before it signs: clients keep a bundle for four months. */
   static final Duration TRUSTED_BEFORE_SIGNING = Duration.ofDays(150);
 
+  /**
+   * Certificates end with their authority, so a successor that came late signs this much before.
+   */
+  private static final Duration REPLACED_BEFORE_END = Duration.ofDays(7);
+
   /** How long an authority counts as new, including the hour by which it is backdated. */
   private static final Duration NEW_FOR = Duration.ofDays(1);
 
@@ -52,12 +57,13 @@ public record Authorities(List<Authority> all) {
     return authority.certificate().getNotAfter().toInstant();
   }
 
-  /** Who signs now: the newest that was trusted for long enough, else the oldest. */
+  /** Who signs now: the newest that was trusted for long enough or cannot wait, else the oldest. */
   public Authority signer(Instant now) {
     Authority signer = all.get(0);
     for (Authority one : all) {
       Instant begin = one.certificate().getNotBefore().toInstant();
-      if (!now.isBefore(begin.plus(TRUSTED_BEFORE_SIGNING))) {
+      if (!now.isBefore(begin.plus(TRUSTED_BEFORE_SIGNING))
+          || !now.isBefore(end(signer).minus(REPLACED_BEFORE_END))) {
         signer = one;
       }
     }

@@ -84,6 +84,15 @@ class AuthoritiesTest {
     assertThat(signers).hasSizeGreaterThan(3);
   }
 
+  /** No operator ran when the successor was due, or the RaftCluster is created again. */
+  @Test
+  void lateSuccessorSignsBeforeItsPredecessorEnds() {
+    Instant end = BEGIN.plus(Authority.LIFE);
+    Authorities both = Authorities.create(BEGIN).renewed(end.minus(Duration.ofDays(100)));
+    assertThat(both.signer(end.minus(Duration.ofDays(8)))).isEqualTo(both.all().get(0));
+    assertThat(both.signer(end.minus(Duration.ofDays(6)))).isEqualTo(both.all().get(1));
+  }
+
   @Test
   void keepsACertificateThatStillFits() {
     Authorities authorities = Authorities.create(BEGIN);
