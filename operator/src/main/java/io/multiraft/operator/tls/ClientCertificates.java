@@ -98,6 +98,13 @@ public record ClientCertificates(Map<String, Instant> notBefore, boolean takesAl
     return new ClientCertificates(all, takesAllWithoutUid);
   }
 
+  /** Whether a certificate of a group counts no more, while one that is issued now would. */
+  public boolean needsReplacement(String groupUid, Credential credential, Instant now) {
+    Instant earliest = notBefore.getOrDefault(groupUid, Instant.MIN);
+    return credential.certificate().getNotBefore().toInstant().isBefore(earliest)
+        && !Authority.begin(now).isBefore(earliest);
+  }
+
   /** A group is gone, and its uid never comes again. */
   public ClientCertificates without(String groupUid) {
     if (!notBefore.containsKey(groupUid)) {

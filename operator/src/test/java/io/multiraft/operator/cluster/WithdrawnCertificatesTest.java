@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class WithdrawnCertificatesTest {
@@ -119,6 +120,33 @@ class WithdrawnCertificatesTest {
             .contains("leaked ")
             .doesNotContain("*");
       }
+    }
+  }
+
+  @Test
+  void aWithdrawnCertificateInARestoredSecretIsReplaced() throws Exception {
+    AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-12-17T12:00:00Z"));
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      SecretStore secrets = new SecretStore(api.client());
+      ClusterCertificates certificates =
+          new ClusterCertificates(
+              secrets,
+              now::get,
+              new ClusterEvents(new EventRecorder(api.client()), System::nanoTime),
+              cluster -> {});
+      certificates.ensure(Settings.of("{}"));
+      Function<String, Map<String, String>> from =
+          name -> certificates.client(DEMO, "default", "a", "a", secrets.read("default", name));
+      Map<String, String> old = from.apply("none");
+      secrets.create(Settings.of("{}").metadata("restored"), "Opaque", old);
+      now.set(now.get().plusSeconds(5));
+      assertThat(certificates.withdraw(DEMO, "a")).isTrue();
+
+      Map<String, String> renewed = from.apply("restored");
+      assertThat(renewed.get("tls.crt")).isNotEqualTo(old.get("tls.crt"));
+      secrets.create(Settings.of("{}").metadata("renewed"), "Opaque", renewed);
+      now.set(now.get().plusSeconds(5));
+      assertThat(from.apply("renewed")).isEqualTo(renewed);
     }
   }
 

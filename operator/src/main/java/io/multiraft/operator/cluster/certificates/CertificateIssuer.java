@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
  * Issues the certificates of one cluster, and writes those of its authorities, its nodes and the
  * operator to Secrets. A certificate that is good stays.
  *
- * <p>Only {@link #issueForClient} and {@link #takesClientsWithoutUid} are thread-safe.
+ * <p>Only {@link #issueForClient}, {@link #holdsWithdrawn} and {@link #takesClientsWithoutUid} are
+ * thread-safe.
  */
 final class CertificateIssuer {
   /** Entries of Secrets as Kubernetes and cert-manager name them. */
@@ -239,6 +240,15 @@ final class CertificateIssuer {
     Credential one = good(before, "tls", purpose, authorities);
     return Map.of(
         AUTHORITIES, authorities.bundle(), CERTIFICATE, one.certificatePem(), KEY, one.keyPem());
+  }
+
+  /** Whether a group's Secret has a certificate that the nodes refuse, as after a restore. */
+  boolean holdsWithdrawn(Secret secret, String groupUid) {
+    ClientCertificates now = clients;
+    return now != null
+        && stored(secret, "tls")
+            .filter(one -> now.needsReplacement(groupUid, one, clock.instant()))
+            .isPresent();
   }
 
   /** Whether the nodes take certificates without a uid for all groups. */

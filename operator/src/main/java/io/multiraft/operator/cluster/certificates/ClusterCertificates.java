@@ -187,7 +187,8 @@ public final class ClusterCertificates {
     Known known = requireAuthorities(cluster);
     // Or the next write for another group would withdraw this certificate.
     known.issued(uid);
-    return known.issuer.issueForClient(before, purpose, known.authorities);
+    Optional<Secret> usable = before.filter(one -> !known.issuer.holdsWithdrawn(one, uid));
+    return known.issuer.issueForClient(usable, purpose, known.authorities);
   }
 
   /**
