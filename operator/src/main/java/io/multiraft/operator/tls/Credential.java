@@ -2,6 +2,7 @@ package io.multiraft.operator.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
+import java.security.Signature;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -33,6 +34,35 @@ public record Credential(X509Certificate certificate, PrivateKey key) {
       return Optional.of(new Credential(Pem.certificate(certificatePem), Pem.key(keyPem)));
     } catch (GeneralSecurityException e) {
       return Optional.empty();
+    }
+  }
+
+  /** Whether the key is that of another certificate; false if that cannot be tried. */
+  public boolean hasWrongKey() {
+    String algorithm =
+        switch (key.getAlgorithm()) {
+          case "RSA" -> "SHA256withRSA";
+          case "EC" -> "SHA256withECDSA";
+          default -> key.getAlgorithm();
+        };
+    try {
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(key);
+      signature.update(certificate.getSignature()); // any bytes: Ed25519 needs some
+      byte[] signed = signature.sign();
+      return !verifies(signature, signed);
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
+  }
+
+  private boolean verifies(Signature signature, byte[] signed) {
+    try {
+      signature.initVerify(certificate.getPublicKey());
+      signature.update(certificate.getSignature());
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false; // a key of another kind or size
     }
   }
 

@@ -7,9 +7,9 @@ import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.x9.X9ECParameters;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
@@ -20,9 +20,15 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /** Certificates and keys as text, the way Secrets and files hold them. */
 public final class Pem {
+  /** Its label and its content, wherever it is in a text: as nodes look for a key. */
+  private static final Pattern KEY =
+      Pattern.compile(
+          "-----BEGIN ((?:[A-Z0-9]+ )?PRIVATE KEY)-----(.*?)-----END \\1-----", Pattern.DOTALL);
+
   private Pem() {}
 
   static String of(X509Certificate certificate) {
@@ -66,12 +72,16 @@ public final class Pem {
    * @throws GeneralSecurityException saying what the text holds in its place
    */
   public static PrivateKey key(String text) throws GeneralSecurityException {
+    Matcher block = KEY.matcher(text);
+    if (!block.find()) {
+      throw new GeneralSecurityException("no private key in PEM");
+    }
+    String label = block.group(1);
+    String content = block.group(2).strip();
+    String alone = "-----BEGIN " + label + "-----\n" + content + "\n-----END " + label + "-----";
     JcaPEMKeyConverter converter = new JcaPEMKeyConverter();
-    try (PEMParser parser = new PEMParser(new StringReader(text))) {
+    try (PEMParser parser = new PEMParser(new StringReader(alone))) {
       Object found = parser.readObject();
-      while (found instanceof ASN1ObjectIdentifier || found instanceof X9ECParameters) {
-        found = parser.readObject(); // OpenSSL writes a key's curve before it
-      }
       if (found instanceof PrivateKeyInfo info) {
         return converter.getPrivateKey(info);
       }
@@ -83,7 +93,7 @@ public final class Pem {
       }
     } catch (PEMException e) {
       throw new GeneralSecurityException("a key of an unknown kind", e);
-    } catch (IOException e) {
+    } catch (IOException | DecoderException e) {
       throw new GeneralSecurityException("something that is not in PEM: " + e.getMessage(), e);
     }
     throw new GeneralSecurityException("no private key in PEM");
@@ -92,7 +102,7 @@ public final class Pem {
   private static Object read(String text) throws GeneralSecurityException {
     try (PEMParser parser = new PEMParser(new StringReader(text))) {
       return parser.readObject();
-    } catch (IOException e) {
+    } catch (IOException | DecoderException e) {
       throw new GeneralSecurityException("not in PEM: " + e.getMessage(), e);
     }
   }

@@ -13,6 +13,8 @@ import io.multiraft.operator.kubernetes.ObjectApplier;
 import io.multiraft.operator.kubernetes.SecretStore;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.status.EventRecorder;
+import io.multiraft.operator.status.Finding;
+import io.multiraft.operator.tls.Authority;
 import io.multiraft.operator.tls.Credential;
 import java.time.Instant;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The nodes' Secret when it gets large, or is refused. */
+/** The nodes' Secret when it gets large, is refused, or has a wrong key. */
 class NodeCertificatesTest {
   private static final ClusterKey DEMO = new ClusterKey("default", "demo");
 
@@ -63,6 +65,26 @@ class NodeCertificatesTest {
       assertThat(ofAll.certificate().getEncoded())
           .as("what the operator is shown in a handshake")
           .hasSizeBetween(28_000, 32_000);
+    }
+  }
+
+  @Test
+  void aKeyOfAnotherCertificateIsReportedInAUsersSecretAndReplacedInTheOperators()
+      throws Exception {
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      SecretStore secrets = new SecretStore(api.client());
+      certificates(api).ensure(Settings.of("{}"));
+      String other = Authority.create(Instant.now()).credential().keyPem();
+      secrets.put(secrets.read("default", "demo-admin").orElseThrow(), "tls.key", other);
+
+      assertThat(
+              certificates(api).ensure(Settings.of("tls: {mode: Secret, secretName: demo-admin}")))
+          .map(Finding::message)
+          .contains("Cannot use Secret demo-admin for TLS: tls.key is not the certificate's key.");
+
+      assertThat(certificates(api).ensure(Settings.of("{}"))).isEmpty();
+      assertThat(SecretStore.text(secrets.read("default", "demo-admin").orElseThrow(), "tls.key"))
+          .isNotEqualTo(other);
     }
   }
 

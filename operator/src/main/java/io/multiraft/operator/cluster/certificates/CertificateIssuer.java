@@ -289,8 +289,9 @@ final class CertificateIssuer {
 
   private static Optional<Credential> stored(Secret secret, String name) {
     return Credential.read(
-        SecretStore.text(secret, name + CERTIFICATE_ENDING),
-        SecretStore.text(secret, name + KEY_ENDING));
+            SecretStore.text(secret, name + CERTIFICATE_ENDING),
+            SecretStore.text(secret, name + KEY_ENDING))
+        .filter(one -> !one.hasWrongKey());
   }
 
   /**

@@ -14,6 +14,7 @@ import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
 import io.multiraft.operator.tls.Authorities;
 import io.multiraft.operator.tls.ClientCertificates;
+import io.multiraft.operator.tls.Credential;
 import io.multiraft.operator.tls.Purpose;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -368,6 +369,9 @@ public final class ClusterCertificates {
     List<String> now = List.of(authorities, certificate, key);
     if (now.equals(known.used)) {
       return;
+    }
+    if (Credential.read(certificate, key).filter(Credential::hasWrongKey).isPresent()) {
+      throw new UnusableSecretException(secret, "tls.key is not the certificate's key");
     }
     try {
       String cluster = CertificateNames.clusterName(settings);
