@@ -3,11 +3,11 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: multiraft
-  namespace: multiraft-system
+  name: "multiraft"
+  namespace: "multiraft-system"
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -19,10 +19,10 @@ automountServiceAccountToken: false
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: multiraft
+  name: "multiraft"
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -92,8 +92,8 @@ kind: ClusterRole
 metadata:
   name: multiraft-volumes
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -117,8 +117,8 @@ kind: ClusterRole
 metadata:
   name: multiraft-view
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -138,8 +138,8 @@ kind: ClusterRole
 metadata:
   name: multiraft-edit
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -157,10 +157,10 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
-  name: multiraft
+  name: "multiraft"
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -168,11 +168,11 @@ metadata:
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
-  name: multiraft
+  name: "multiraft"
 subjects:
   - kind: ServiceAccount
-    name: multiraft
-    namespace: multiraft-system
+    name: "multiraft"
+    namespace: "multiraft-system"
 
 ---
 # Source: multiraft/templates/rbac.yaml
@@ -181,8 +181,8 @@ kind: ClusterRoleBinding
 metadata:
   name: multiraft-volumes
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -193,8 +193,8 @@ roleRef:
   name: multiraft-volumes
 subjects:
   - kind: ServiceAccount
-    name: multiraft
-    namespace: multiraft-system
+    name: "multiraft"
+    namespace: "multiraft-system"
 
 ---
 # Source: multiraft/templates/rbac.yaml
@@ -203,10 +203,10 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: multiraft-leader-election
-  namespace: multiraft-system
+  namespace: "multiraft-system"
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -222,10 +222,10 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: multiraft-leader-election
-  namespace: multiraft-system
+  namespace: "multiraft-system"
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -236,19 +236,19 @@ roleRef:
   name: multiraft-leader-election
 subjects:
   - kind: ServiceAccount
-    name: multiraft
-    namespace: multiraft-system
+    name: "multiraft"
+    namespace: "multiraft-system"
 
 ---
 # Source: multiraft/templates/deployment.yaml
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: multiraft
-  namespace: multiraft-system
+  name: "multiraft"
+  namespace: "multiraft-system"
   labels:
-    app.kubernetes.io/name: multiraft
-    app.kubernetes.io/instance: multiraft
+    app.kubernetes.io/name: "multiraft"
+    app.kubernetes.io/instance: "multiraft"
     app.kubernetes.io/component: operator
     app.kubernetes.io/version: "0.2.0"
     app.kubernetes.io/managed-by: Helm
@@ -257,8 +257,8 @@ spec:
   replicas: 1
   selector:
     matchLabels:
-      app.kubernetes.io/name: multiraft
-      app.kubernetes.io/instance: multiraft
+      app.kubernetes.io/name: "multiraft"
+      app.kubernetes.io/instance: "multiraft"
       app.kubernetes.io/component: operator
   template:
     metadata:
@@ -269,7 +269,7 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: operator
     spec:
-      serviceAccountName: multiraft
+      serviceAccountName: "multiraft"
       automountServiceAccountToken: true
       securityContext:
         runAsNonRoot: true

@@ -1,8 +1,8 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ include "multiraft.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "multiraft.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
   {{- if (.Values.uninstall).orphan }}
@@ -25,11 +25,11 @@ spec:
     metadata:
       labels:
         {{- /* The first wins in a merge: without its selector's labels the Deployment would be refused. */}}
-        {{- merge (include "multiraft.selectorLabels" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+        {{- merge (include "multiraft.selectorLabels" . | fromYaml) (.Values.podLabels | default dict) | toYaml | nindent 8 }}
       annotations:
-        {{- merge (dict) .Values.podAnnotations (dict "kubectl.kubernetes.io/default-container" "operator") | toYaml | nindent 8 }}
+        {{- merge (dict) (.Values.podAnnotations | default dict) (dict "kubectl.kubernetes.io/default-container" "operator") | toYaml | nindent 8 }}
     spec:
-      serviceAccountName: {{ include "multiraft.serviceAccountName" . }}
+      serviceAccountName: {{ include "multiraft.serviceAccountName" . | quote }}
       automountServiceAccountToken: true
       {{- include "multiraft.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: 30
@@ -111,5 +111,5 @@ spec:
         {{- with (.Values.backups).claimName }}
         - name: backups
           persistentVolumeClaim:
-            claimName: {{ . }}
+            claimName: {{ . | quote }}
         {{- end }}

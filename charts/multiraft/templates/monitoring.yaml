@@ -1,11 +1,11 @@
 {{- with .Values.monitoring }}
-{{- if .podMonitors.enabled }}
+{{- if (.podMonitors).enabled }}
 # The operator.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  name: {{ include "multiraft.fullname" $ }}
-  namespace: {{ $.Release.Namespace }}
+  name: {{ include "multiraft.fullname" $ | quote }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
     {{- with .podMonitors.labels }}
@@ -24,7 +24,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
   name: {{ include "multiraft.fullname" $ }}-nodes
-  namespace: {{ $.Release.Namespace }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
     {{- with .podMonitors.labels }}
@@ -33,7 +33,7 @@ metadata:
 spec:
   namespaceSelector:
     {{- with include "multiraft.watched" $ }}
-    matchNames: [{{ . }}]
+    matchNames: {{ splitList "," . | toJson }}
     {{- else }}
     any: true
     {{- end }}
@@ -48,12 +48,12 @@ spec:
           targetLabel: raftcluster
 ---
 {{- end }}
-{{- if .alerts.enabled }}
+{{- if (.alerts).enabled }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ include "multiraft.fullname" $ }}
-  namespace: {{ $.Release.Namespace }}
+  name: {{ include "multiraft.fullname" $ | quote }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
     {{- with .alerts.labels }}
@@ -70,12 +70,12 @@ spec:
         {{- end }}
 ---
 {{- end }}
-{{- if .dashboard.enabled }}
+{{- if (.dashboard).enabled }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "multiraft.fullname" $ }}-dashboard
-  namespace: {{ $.Release.Namespace }}
+  namespace: {{ $.Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
     {{- with .dashboard.labels }}

@@ -3,8 +3,8 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "multiraft.fullname" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "multiraft.fullname" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
 spec:

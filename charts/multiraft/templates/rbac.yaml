@@ -6,35 +6,35 @@
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $everywhere | ternary "ClusterRole" "Role" }}
 metadata:
-  name: {{ include "multiraft.fullname" $ }}
+  name: {{ include "multiraft.fullname" $ | quote }}
   {{- if $namespace }}
-  namespace: {{ $namespace }}
+  namespace: {{ $namespace | quote }}
   {{- end }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
 rules:
   {{- include "multiraft.rules" $ | nindent 2 }}
-  {{- if not (and $everywhere $.Values.rbac.secretNamespaces) }}
+  {{- if or (not $.Values.rbac.secretNamespaces) (has $namespace $.Values.rbac.secretNamespaces) }}
   {{- include "multiraft.secretRules" $ | nindent 2 }}
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: {{ $everywhere | ternary "ClusterRoleBinding" "RoleBinding" }}
 metadata:
-  name: {{ include "multiraft.fullname" $ }}
+  name: {{ include "multiraft.fullname" $ | quote }}
   {{- if $namespace }}
-  namespace: {{ $namespace }}
+  namespace: {{ $namespace | quote }}
   {{- end }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: {{ $everywhere | ternary "ClusterRole" "Role" }}
-  name: {{ include "multiraft.fullname" $ }}
+  name: {{ include "multiraft.fullname" $ | quote }}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "multiraft.serviceAccountName" $ }}
-    namespace: {{ $.Release.Namespace }}
+    name: {{ include "multiraft.serviceAccountName" $ | quote }}
+    namespace: {{ $.Release.Namespace | quote }}
 ---
 {{- end }}
 {{- if and $everywhere .Values.rbac.secretNamespaces }}
@@ -53,7 +53,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ include "multiraft.fullname" $ }}-secrets
-  namespace: {{ . }}
+  namespace: {{ . | quote }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
 roleRef:
@@ -62,8 +62,8 @@ roleRef:
   name: {{ include "multiraft.fullname" $ }}-secrets
 subjects:
   - kind: ServiceAccount
-    name: {{ include "multiraft.serviceAccountName" $ }}
-    namespace: {{ $.Release.Namespace }}
+    name: {{ include "multiraft.serviceAccountName" $ | quote }}
+    namespace: {{ $.Release.Namespace | quote }}
 ---
 {{- end }}
 {{- end }}
@@ -98,8 +98,8 @@ roleRef:
   name: {{ include "multiraft.fullname" . }}-volumes
 subjects:
   - kind: ServiceAccount
-    name: {{ include "multiraft.serviceAccountName" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "multiraft.serviceAccountName" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 ---
 {{- end }}
 {{- if .Values.rbac.readNodes }}
@@ -127,8 +127,8 @@ roleRef:
   name: {{ include "multiraft.fullname" . }}-nodes
 subjects:
   - kind: ServiceAccount
-    name: {{ include "multiraft.serviceAccountName" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "multiraft.serviceAccountName" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 ---
 {{- end }}
 # Leader election, in the operator's own namespace only.
@@ -136,7 +136,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ include "multiraft.fullname" . }}-leader-election
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
 rules:
@@ -148,7 +148,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ include "multiraft.fullname" . }}-leader-election
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
 roleRef:
@@ -157,6 +157,6 @@ roleRef:
   name: {{ include "multiraft.fullname" . }}-leader-election
 subjects:
   - kind: ServiceAccount
-    name: {{ include "multiraft.serviceAccountName" . }}
-    namespace: {{ .Release.Namespace }}
+    name: {{ include "multiraft.serviceAccountName" . | quote }}
+    namespace: {{ .Release.Namespace | quote }}
 {{- end }}

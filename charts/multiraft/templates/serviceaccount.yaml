@@ -2,8 +2,8 @@
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ include "multiraft.serviceAccountName" . }}
-  namespace: {{ .Release.Namespace }}
+  name: {{ include "multiraft.serviceAccountName" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
   {{- with .Values.serviceAccount.annotations }}

@@ -9,7 +9,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
   annotations:
@@ -22,8 +22,8 @@ spec:
   template:
     metadata:
       labels:
-        app.kubernetes.io/name: {{ include "multiraft.name" . }}
-        app.kubernetes.io/instance: {{ .Release.Name }}
+        app.kubernetes.io/name: {{ include "multiraft.name" . | quote }}
+        app.kubernetes.io/instance: {{ .Release.Name | quote }}
         app.kubernetes.io/component: uninstall
     spec:
       restartPolicy: Never
@@ -63,7 +63,7 @@ apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
   annotations:
@@ -76,7 +76,7 @@ kind: {{ $everywhere | ternary "ClusterRole" "Role" }}
 metadata:
   name: {{ $name }}-groups
   {{- if $namespace }}
-  namespace: {{ $namespace }}
+  namespace: {{ $namespace | quote }}
   {{- end }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
@@ -92,7 +92,7 @@ kind: {{ $everywhere | ternary "ClusterRoleBinding" "RoleBinding" }}
 metadata:
   name: {{ $name }}-groups
   {{- if $namespace }}
-  namespace: {{ $namespace }}
+  namespace: {{ $namespace | quote }}
   {{- end }}
   labels:
     {{- include "multiraft.labels" $ | nindent 4 }}
@@ -105,7 +105,7 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{ $name }}
-    namespace: {{ $.Release.Namespace }}
+    namespace: {{ $.Release.Namespace | quote }}
 ---
 {{- end }}
 # The operator, to end it first.
@@ -113,7 +113,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
   annotations:
@@ -121,7 +121,7 @@ metadata:
 rules:
   - apiGroups: [apps]
     resources: [deployments, deployments/scale]
-    resourceNames: [{{ include "multiraft.fullname" . }}]
+    resourceNames: [{{ include "multiraft.fullname" . | quote }}]
     verbs: [get, update, patch]
   - apiGroups: [""]
     resources: [pods]
@@ -131,7 +131,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "multiraft.labels" . | nindent 4 }}
   annotations:
@@ -143,5 +143,5 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{ $name }}
-    namespace: {{ .Release.Namespace }}
+    namespace: {{ .Release.Namespace | quote }}
 {{- end }}

@@ -127,6 +127,18 @@ class ChartIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "requests.memory=256m",
+        "requests.memory=0",
+        "limits.memory=0",
+        "limits.memory=1288490188800m"
+      })
+  void acceptsMemoryWithWhichTheFirstReleaseRuns(String value) {
+    helm("template", "multiraft", CHART, "--set", "resources." + value).mustSucceed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
         "replicas=1",
         "watchNamespace=tenants",
         "watchNamespaces={default,tenants}",
@@ -138,6 +150,9 @@ class ChartIT {
         "networkPolicy.enabled=true,networkPolicy.metricsFrom[0].namespaceSelector.matchLabels.a=b",
         "rbac.readNodes=true,watchNamespace=tenants",
         "podLabels.a=b,podAnnotations.c=d,nodeSelector.e=f,priorityClassName=high,imagePullSecrets[0].name=g",
+        "podLabels=null,podAnnotations=null",
+        "monitoring.podMonitors=null,monitoring.alerts=null",
+        "monitoring.dashboard=null",
         // Keys that the chart sets itself: once each, and the Deployment's selector still fits.
         "podLabels.app\\.kubernetes\\.io/name=mine",
         "podAnnotations.kubectl\\.kubernetes\\.io/default-container=mine",
@@ -158,6 +173,26 @@ class ChartIT {
     api.kubectlWithInput(
             rendered, "apply", "--dry-run=server", "--server-side", "--force-conflicts", "-f", "-")
         .mustSucceed();
+  }
+
+  /** Valid names that YAML reads as a number or a truth value unless they are quoted. */
+  @Test
+  void namesStayStrings() {
+    String name = "2024";
+    String rendered =
+        helm(
+                "template",
+                name,
+                CHART,
+                "--namespace=" + name,
+                "--set=crds.install=false,networkPolicy.enabled=true,rbac.readNodes=true",
+                "--set=monitoring.podMonitors.enabled=true,monitoring.alerts.enabled=true",
+                "--set=monitoring.dashboard.enabled=true",
+                "--set-string=watchNamespace=2024,nameOverride=2024,priorityClassName=2024",
+                "--set-string=backups.claimName=2024")
+            .mustSucceed()
+            .output();
+    assertThat(documents(rendered).toString()).contains(name).doesNotContainPattern("[:\\[]2024");
   }
 
   @Test
@@ -347,7 +382,7 @@ class ChartIT {
         helm("template", "multiraft", CHART, "--set", "watchNamespace=tenants,crds.install=false")
             .mustSucceed()
             .output();
-    assertThat(rendered).doesNotContain("ClusterRole").contains("namespace: tenants");
+    assertThat(rendered).doesNotContain("ClusterRole").contains("namespace: \"tenants\"");
   }
 
   @Test
@@ -358,7 +393,8 @@ class ChartIT {
             .output();
     assertThat(rendered)
         .doesNotContain("ClusterRole")
-        .contains("namespace: a\n", "namespace: b\n", "value: \"a,b\"", "--watch-namespace=a,b");
+        .contains(
+            "namespace: \"a\"", "namespace: \"b\"", "value: \"a,b\"", "--watch-namespace=a,b");
     assertThat(
             helm("template", "multiraft", CHART, "--set=watchNamespaces={a},watchNamespace=b")
                 .error())
@@ -377,6 +413,14 @@ class ChartIT {
                     one ->
                         one.path("kind").asText() + " " + one.at("/metadata/namespace").asText()))
         .containsExactly("RoleBinding a", "RoleBinding b");
+  }
+
+  @Test
+  void secretsCanBeLimitedToSomeOfTheWatchedNamespaces() {
+    assertThat(render("--set=watchNamespaces={a,b},rbac.secretNamespaces={a}"))
+        .filteredOn(one -> one.path("rules").toString().contains("secrets"))
+        .extracting(one -> one.at("/metadata/namespace").asText())
+        .containsExactly("a");
   }
 
   /** By a digest the image is the same wherever it is pulled. */
