@@ -80,7 +80,7 @@ final class NodeTls {
   private static List<Certificate> certificates(byte[] pem) throws GeneralSecurityException {
     return List.copyOf(
         CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(pem)));
+            .generateCertificates(new ByteArrayInputStream(PemKey.strip(pem))));
   }
 
   /**

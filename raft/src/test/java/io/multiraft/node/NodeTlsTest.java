@@ -156,6 +156,17 @@ class NodeTlsTest {
         fatal -> {});
   }
 
+  /** As cert-manager's tls-combined.pem. */
+  @Test
+  void startsWithKeyAndCertificatesInOneFile() throws Exception {
+    X509Bundle own = pki.node(1);
+    String both = own.getPrivateKeyPEM() + "\uFEFF" + own.getCertificatePathPEM();
+    TestPki.mount(directory, both, both, Mistake.ca(pki));
+    try (NodeTls tls = start()) {
+      assertThat(tls.accept(io.netty.buffer.ByteBufAllocator.DEFAULT)).isNotNull();
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(Mistake.class)
   void doesNotStartWithInvalidFiles(Mistake mistake) throws Exception {

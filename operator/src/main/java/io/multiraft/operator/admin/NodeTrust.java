@@ -103,7 +103,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
       found =
           CertificateFactory.getInstance("X.509")
               .generateCertificates(
-                  new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))
+                  new ByteArrayInputStream(Pem.strip(pem).getBytes(StandardCharsets.US_ASCII)))
               .stream()
               .map(X509Certificate.class::cast)
               .toList();

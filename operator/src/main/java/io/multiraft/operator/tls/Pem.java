@@ -99,6 +99,11 @@ public final class Pem {
     throw new GeneralSecurityException("no private key in PEM");
   }
 
+  /** Removes what Java's parser of certificates refuses: private keys and byte-order marks. */
+  public static String strip(String text) {
+    return KEY.matcher(text).replaceAll("").replace("\uFEFF", "");
+  }
+
   private static Object read(String text) throws GeneralSecurityException {
     try (PEMParser parser = new PEMParser(new StringReader(text))) {
       return parser.readObject();

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The nodes' Secret when it gets large, is refused, or has a wrong key. */
+/** The nodes' Secret when it gets large, is refused, or was edited. */
 class NodeCertificatesTest {
   private static final ClusterKey DEMO = new ClusterKey("default", "demo");
 
@@ -85,6 +85,21 @@ class NodeCertificatesTest {
       assertThat(certificates(api).ensure(Settings.of("{}"))).isEmpty();
       assertThat(SecretStore.text(secrets.read("default", "demo-admin").orElseThrow(), "tls.key"))
           .isNotEqualTo(other);
+    }
+  }
+
+  @Test
+  void takesACertificateWithAByteOrderMarkAndItsKey() throws Exception {
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      SecretStore secrets = new SecretStore(api.client());
+      certificates(api).ensure(Settings.of("{}"));
+      Secret admin = secrets.read("default", "demo-admin").orElseThrow();
+      String both = SecretStore.text(admin, "tls.crt") + SecretStore.text(admin, "tls.key");
+      secrets.put(admin, "tls.crt", "\uFEFF" + both);
+
+      assertThat(
+              certificates(api).ensure(Settings.of("tls: {mode: Secret, secretName: demo-admin}")))
+          .isEmpty();
     }
   }
 

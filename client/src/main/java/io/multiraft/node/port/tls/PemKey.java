@@ -22,6 +22,7 @@ public final class PemKey {
       Pattern.compile(
           "-----BEGIN ((?:[A-Z0-9]+ )?)PRIVATE KEY-----(.*?)-----END \\1PRIVATE KEY-----",
           Pattern.DOTALL);
+  private static final String MARKED_BEGIN = "\357\273\277-----BEGIN";
   private static final String ENCRYPTED_HEADER = "Proc-Type: 4,ENCRYPTED";
 
   private static final int INTEGER = 0x02;
@@ -67,6 +68,12 @@ public final class PemKey {
       throw new IOException(
           file + " contains no " + publicKey.getAlgorithm() + " key, as the certificate needs", e);
     }
+  }
+
+  /** Removes what Java's parser of certificates refuses: private keys and byte-order marks. */
+  public static byte[] strip(byte[] pem) {
+    String text = new String(pem, StandardCharsets.ISO_8859_1).replace(MARKED_BEGIN, "-----BEGIN");
+    return BLOCK.matcher(text).replaceAll("").getBytes(StandardCharsets.ISO_8859_1);
   }
 
   /**

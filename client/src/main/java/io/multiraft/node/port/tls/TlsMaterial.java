@@ -64,7 +64,7 @@ public record TlsMaterial(
     try {
       found =
           CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(pem))
+              .generateCertificates(new ByteArrayInputStream(PemKey.strip(pem)))
               .stream()
               .map(X509Certificate.class::cast)
               .toList();

@@ -15,6 +15,7 @@ import io.multiraft.operator.status.Reason;
 import io.multiraft.operator.tls.Authorities;
 import io.multiraft.operator.tls.ClientCertificates;
 import io.multiraft.operator.tls.Credential;
+import io.multiraft.operator.tls.Pem;
 import io.multiraft.operator.tls.Purpose;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -370,7 +371,7 @@ public final class ClusterCertificates {
     if (now.equals(known.used)) {
       return;
     }
-    if (Credential.read(certificate, key).filter(Credential::hasWrongKey).isPresent()) {
+    if (Credential.read(Pem.strip(certificate), key).filter(Credential::hasWrongKey).isPresent()) {
       throw new UnusableSecretException(secret, "tls.key is not the certificate's key");
     }
     try {
