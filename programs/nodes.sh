@@ -11,7 +11,7 @@ certificate() { # FILE COMMON-NAME NAMES: issued by the authority
 
 endpoints() { # PREFIX SEPARATOR
   local all
-  all=$(printf "$2$1127.0.0.1:%s" "${ports[@]}")
+  all=$(printf "$2${1}127.0.0.1:%s" "${ports[@]}")
   echo "${all#"$2"}"
 }
 
@@ -54,7 +54,8 @@ create_group() { # NAME: with a member on each node, and its client Secret as a 
   group_ids[$1]=$id
   mkdir "$1" && certificate "$1/tls" "$1" "URI:multiraft://$cluster/group/default/$1,URI:multiraft-uid://$cluster/$uid" &&
     cp ca.crt "$1" && until_true 120 leader "$1" &&
-    export ETCDCTL_ENDPOINTS=$(endpoints https:// ,) ETCDCTL_CACERT=$PWD/$1/ca.crt ETCDCTL_CERT=$PWD/$1/tls.crt ETCDCTL_KEY=$PWD/$1/tls.key
+    ETCDCTL_ENDPOINTS=$(endpoints https:// ,) &&
+    export ETCDCTL_ENDPOINTS ETCDCTL_CACERT=$PWD/$1/ca.crt ETCDCTL_CERT=$PWD/$1/tls.crt ETCDCTL_KEY=$PWD/$1/tls.key
 }
 
 leader() { # GROUP: prints the node that leads it
