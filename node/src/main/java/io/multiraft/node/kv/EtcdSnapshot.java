@@ -52,17 +52,18 @@ public final class EtcdSnapshot implements AutoCloseable {
   private final long appliedIndex;
   private final BoltWriter database;
 
-  /** Takes the snapshot of a store that may be written meanwhile. */
-  EtcdSnapshot(RevisionStore store, long term, long appliedIndex) throws IOException {
-    this.store = store;
+  /** Takes over the state's pin. The store may be written meanwhile. */
+  EtcdSnapshot(StoreSnapshot state, long term, long appliedIndex) throws IOException {
+    this.store = state.store();
     this.term = term;
     this.appliedIndex = appliedIndex;
-    this.pin = store.pin();
-    addLeases();
-    this.revision = store.revision();
-    this.auth = store.auth();
-    addLeases(); // those that the last keys may have got meanwhile
+    this.pin = state.pin();
+    this.revision = state.revision();
+    this.auth = state.auth();
     try {
+      for (StoreSnapshotWriter.LeaseRecord lease : state.leases()) {
+        leases.put(lease.id(), new EtcdLease(lease.id(), lease.ttlSeconds()));
+      }
       this.database = BoltWriter.plan(this::describe);
     } catch (IOException | RuntimeException | Error e) {
       pin.close();
@@ -91,12 +92,6 @@ public final class EtcdSnapshot implements AutoCloseable {
     database.writeTo(hashed);
     out.write(hashed.getMessageDigest().digest());
     out.flush();
-  }
-
-  private void addLeases() {
-    for (Lease lease : store.leases().all()) {
-      leases.put(lease.id(), new EtcdLease(lease.id(), lease.ttlSeconds()));
-    }
   }
 
   static MessageDigest newChecksum() {
@@ -185,7 +180,7 @@ public final class EtcdSnapshot implements AutoCloseable {
   }
 
   /** Numbers the changes of each revision. */
-  private final class VersionEntries {
+  private static final class VersionEntries {
     private final Consumer<BoltEntry> entries;
     private long lastRevision;
     private long next;
@@ -198,23 +193,12 @@ public final class EtcdSnapshot implements AutoCloseable {
       next = version.getModRevision() == lastRevision ? next + 1 : 0;
       lastRevision = version.getModRevision();
       boolean deleted = KeyHistory.isDeletion(version);
-      KeyValue value = deleted ? deletion(version.getKey()) : withKnownLease(version);
+      KeyValue value = deleted ? deletion(version.getKey()) : version;
       entries.accept(
           new BoltEntry(
               EtcdRevision.encode(lastRevision, next, deleted),
               value.getSerializedSize(),
               out -> write(value, out)));
-    }
-
-    /** etcd does not start if the newest version of a key has a lease that is missing. */
-    private KeyValue withKnownLease(KeyValue version) {
-      boolean known = version.getLease() == 0 || leases.containsKey(version.getLease());
-      return known || !isNewest(version) ? version : version.toBuilder().clearLease().build();
-    }
-
-    private boolean isNewest(KeyValue version) {
-      KeyValue newest = store.get(version.getKey(), revision);
-      return newest != null && newest.getModRevision() == version.getModRevision();
     }
 
     private static KeyValue deletion(ByteString key) {

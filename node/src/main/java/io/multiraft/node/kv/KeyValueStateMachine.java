@@ -282,7 +282,8 @@ public final class KeyValueStateMachine
    * @param term written into the file, as is {@code appliedIndex}
    */
   public EtcdSnapshot etcdSnapshot(long term, long appliedIndex) throws IOException {
-    return new EtcdSnapshot(store, term, appliedIndex);
+    // between two batches, so that keys, leases and users are those of one moment
+    return new EtcdSnapshot(sweeper.write(() -> StoreSnapshot.of(store)), term, appliedIndex);
   }
 
   /** Users and roles. Any thread. */

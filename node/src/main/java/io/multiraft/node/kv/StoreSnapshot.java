@@ -12,26 +12,23 @@ import java.util.List;
  * A snapshot of a store at one revision. Only the leases are copied: what is readable at a revision
  * never changes, and the pin keeps it in memory. {@link StoreSnapshotWriter} has the format.
  */
-final class StoreSnapshot implements StateMachine.Snapshot {
-  private final RevisionStore store;
-  private final RevisionStore.Pin pin;
-  private final long revision;
-  private final Quota quota;
-  private final AuthState auth;
-  private final List<StoreSnapshotWriter.LeaseRecord> leases;
-
-  private StoreSnapshot(RevisionStore store) {
-    this.store = store;
-    this.pin = store.pin();
-    this.revision = store.revision();
-    this.quota = store.quota();
-    this.auth = store.auth();
-    this.leases = store.leases().all().stream().map(StoreSnapshotWriter.LeaseRecord::of).toList();
-  }
-
+record StoreSnapshot(
+    RevisionStore store,
+    RevisionStore.Pin pin,
+    long revision,
+    Quota quota,
+    AuthState auth,
+    List<StoreSnapshotWriter.LeaseRecord> leases)
+    implements StateMachine.Snapshot {
   /** Takes a snapshot of the current state. Called by the writer. */
   static StoreSnapshot of(RevisionStore store) {
-    return new StoreSnapshot(store);
+    return new StoreSnapshot(
+        store,
+        store.pin(),
+        store.revision(),
+        store.quota(),
+        store.auth(),
+        store.leases().all().stream().map(StoreSnapshotWriter.LeaseRecord::of).toList());
   }
 
   @Override

@@ -10,8 +10,10 @@ import io.etcd.jetcd.api.AuthRoleGrantPermissionRequest;
 import io.etcd.jetcd.api.AuthUserAddRequest;
 import io.etcd.jetcd.api.AuthUserChangePasswordRequest;
 import io.etcd.jetcd.api.AuthUserGrantRoleRequest;
+import io.etcd.jetcd.api.CompactionRequest;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseRevokeRequest;
 import io.etcd.jetcd.api.Permission;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
@@ -30,6 +32,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +110,47 @@ class EtcdSnapshotTest {
           .containsExactlyElementsOf(
               machine.leases().stream().map(EtcdSnapshotTest::describe).toList());
     }
+  }
+
+  /** Without its lease, a lock would be held for ever. */
+  @Test
+  void keysKeepLeasesThatAreRevokedMeanwhile() throws Exception {
+    KeyValueStateMachine machine = new KeyValueStateMachine();
+    for (long id = 2; id < 1_000; id++) { // reading them takes a while
+      apply(machine, grant(id));
+    }
+    AtomicBoolean done = new AtomicBoolean();
+    CompletableFuture<Void> writer =
+        CompletableFuture.runAsync(
+            () -> {
+              while (!done.get()) {
+                lockAndUnlock(machine, 1);
+              }
+            });
+    try {
+      for (int round = 0; round < 100; round++) {
+        assertThat(changes(EtcdFile.read(write(machine))))
+            .allMatch(change -> KeyHistory.isDeletion(change) || change.getLease() == 1);
+      }
+    } finally {
+      done.set(true);
+      writer.join();
+    }
+  }
+
+  private void lockAndUnlock(KeyValueStateMachine machine, long lease) {
+    ByteString key = ByteString.copyFromUtf8("lock");
+    apply(machine, grant(lease));
+    apply(machine, new KvCommand.Put(PutRequest.newBuilder().setKey(key).setLease(lease).build()));
+    apply(
+        machine,
+        new KvCommand.Compact(
+            CompactionRequest.newBuilder().setRevision(machine.revision()).build()));
+    apply(machine, new KvCommand.LeaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build()));
+  }
+
+  private static KvCommand grant(long id) {
+    return new KvCommand.LeaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(60).build());
   }
 
   @Test
@@ -223,9 +268,7 @@ class EtcdSnapshotTest {
   void negativeAndPositiveLeaseIdsSurvive() throws Exception {
     KeyValueStateMachine machine = new KeyValueStateMachine();
     for (long id : new long[] {-1, 1}) {
-      apply(
-          machine,
-          new KvCommand.LeaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(60).build()));
+      apply(machine, grant(id));
     }
     assertThat(EtcdFile.read(write(machine)).leases().stream().map(Lease::id))
         .containsExactly(-1L, 1L);
