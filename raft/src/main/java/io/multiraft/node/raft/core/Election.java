@@ -383,9 +383,13 @@ final class Election {
     }
   }
 
-  /** Whether to ignore a vote request and its term, because there may be a live leader. */
-  boolean ignores(VoteRequest request) {
-    return !request.forced() && mayHaveLeader();
+  /**
+   * Whether to ignore a vote request and its term, because there may be a live leader.
+   *
+   * @param fromRemoved whether the sender was removed: then that leader has not handed over to it
+   */
+  boolean ignores(VoteRequest request, boolean fromRemoved) {
+    return (!request.forced() || fromRemoved) && mayHaveLeader();
   }
 
   /**

@@ -321,10 +321,13 @@ final class Raft {
     }
   }
 
-  /** Only followers learn the commit index from others; a leader determines it itself. */
+  /**
+   * Only followers learn the commit index from others; a leader determines it itself. Members that
+   * a recovery gave up may have other entries with the same terms.
+   */
   private void learnCommit(int fromServerId, long lastLogTerm, long lastLogIndex, long commit) {
     long before = state.commitIndex();
-    if (leadership() == null) {
+    if (leadership() == null && !roles.wasRemoved(fromServerId)) {
       state.learnCommit(fromServerId, lastLogTerm, lastLogIndex, commit);
     }
     if (state.commitIndex() > before) {
@@ -347,7 +350,7 @@ final class Raft {
 
   private void handleVote(int fromServerId, VoteRequest request) {
     election.candidateHeard(fromServerId);
-    if (election.ignores(request)) {
+    if (election.ignores(request, roles.wasRemoved(fromServerId))) {
       state.send(fromServerId, new VoteResponse(request.correlation(), state.term(), false, 0));
       return;
     }

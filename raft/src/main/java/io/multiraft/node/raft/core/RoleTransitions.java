@@ -66,12 +66,18 @@ final class RoleTransitions {
    * Members that were given up by a recovery may return and elect a leader, whose log would replace
    * what was committed since. NuRaft servers reuse the ids of removed members.
    */
-  private boolean wasRemoved(int serverId) {
+  boolean wasRemoved(int serverId) {
     ClusterConfig config = state.membership().inForce();
     return config.logIndex() > 0
         && config.server(serverId).isEmpty()
-        && (serverId <= config.highestServerId() || isOnlyVoter())
+        && (isFormerId(serverId) || isOnlyVoter())
         && !state.membership().hasNuRaftServer();
+  }
+
+  /** Whether this id may have been used, and the log does not add it again. */
+  private boolean isFormerId(int serverId) {
+    return serverId <= state.membership().inForce().highestServerId()
+        && state.membership().latest().server(serverId).isEmpty();
   }
 
   /** Then no member can have been added without this one, whatever its id. */

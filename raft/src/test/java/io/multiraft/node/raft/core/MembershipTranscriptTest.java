@@ -17,6 +17,7 @@ import io.multiraft.node.raft.MembershipResult;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.core.RaftMessage.AppendRequest;
 import io.multiraft.node.raft.core.RaftMessage.AppendResponse;
+import io.multiraft.node.raft.core.RaftMessage.PreVoteRequest;
 import io.multiraft.node.raft.core.RaftMessage.VoteRequest;
 import java.time.Duration;
 import java.util.Collections;
@@ -401,12 +402,8 @@ class MembershipTranscriptTest {
   /** After a recovery, those that were given up may still be a majority of their configuration. */
   @Test
   void ignoresARemovedMemberThatLeadsALaterTerm() {
-    Scenario s = Scenario.of(3);
-    s.elect(1);
+    Scenario s = withoutServer3();
     ClusterConfig before = s.core(3).config();
-    s.isolate(3);
-    s.change(1, new Remove(3));
-    s.deliverAll();
     for (int member : List.of(1, 2)) {
       s.inject(3, member, new AppendRequest(50, 7, 1, 1, 1, List.of()));
       assertThat(s.offer(3, member, 7, new SnapshotMeta(90, 7, before)))
@@ -416,6 +413,45 @@ class MembershipTranscriptTest {
     assertThat(s.offer(4, 2, 7, new SnapshotMeta(90, 7, before)))
         .as("a member that was added later")
         .isEqualTo(SnapshotVerdict.ACCEPT);
+  }
+
+  /** After a recovery, both sides number their terms alike, for different entries. */
+  @Test
+  void learnsNoCommitIndexFromARemovedMember() {
+    Scenario s = withoutServer3();
+    long committed = s.core(2).commitIndex();
+    s.propose(1, 1);
+    s.deliver(1, 2);
+    s.inject(3, 2, new PreVoteRequest(50, 1, 1, 90, 90));
+    assertThat(s.core(2).commitIndex()).isEqualTo(committed).isLessThan(s.log(2).lastIndex());
+  }
+
+  @Test
+  void transferAmongRemovedMembersDeposesNoLeader() {
+    Scenario s = withoutServer3();
+    for (int member : List.of(1, 2)) {
+      s.inject(3, member, new VoteRequest(50, 7, 6, 90, 90, true));
+      assertThat(s.core(member).leaderServerId()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void followsARemovedMemberThatItsLogAddsAgain() {
+    Scenario s = withoutServer3();
+    s.change(1, new AddServer(Scenario.voter(3)));
+    s.deliver(1, 2);
+    s.inject(3, 2, new AppendRequest(50, 2, 1, 1, 1, List.of()));
+    assertThat(s.core(2).leaderServerId()).isEqualTo(3);
+  }
+
+  /** Server 1 leads, and 2 knows of the removal. */
+  private static Scenario withoutServer3() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.isolate(3);
+    s.change(1, new Remove(3));
+    s.deliverAll();
+    return s;
   }
 
   /** A survivor that lagged does not know the members that the others had added. */
