@@ -34,6 +34,7 @@ final class SafetyChecker implements SimLog.Observer {
   private final List<Long> commitTerms = new ArrayList<>();
   private final Map<Long, ClusterConfig> uncommittedConfigs = new HashMap<>();
   private final List<ClusterConfig> committedConfigs = new ArrayList<>();
+  private long recoveryIndex;
   private long truncations;
   private int reignsOfLastResort;
 
@@ -77,6 +78,22 @@ final class SafetyChecker implements SimLog.Observer {
   /** The group begins with this configuration. */
   void founded(ClusterConfig config) {
     committedConfigs.add(config);
+  }
+
+  /**
+   * Returns the checker of a group that one member continues alone.
+   *
+   * @param commitIndex the member's, up to which both histories are the same
+   * @param index of the configuration without the others
+   */
+  SafetyChecker afterRecovery(long commitIndex, long index) {
+    SafetyChecker next = new SafetyChecker();
+    next.committedHashes.addAll(committedHashes.subList(0, (int) commitIndex));
+    next.commitTerms.addAll(commitTerms.subList(0, (int) commitIndex));
+    next.committedConfigs.addAll(committedConfigs);
+    next.committedConfigs.removeIf(config -> config.logIndex() > commitIndex);
+    next.recoveryIndex = index;
+    return next;
   }
 
   /** The last configuration that anyone has committed. */
@@ -165,6 +182,11 @@ final class SafetyChecker implements SimLog.Observer {
     }
     for (long index = from + 1; index <= core.commitIndex(); index++) {
       if (index > committedHashes.size()) {
+        require(
+            core.role() == Role.LEADER || index <= recoveryIndex,
+            "server %d commits entry %d, which no leader has committed",
+            member.id(),
+            index);
         committedHashes.add(member.log().prefixHash(index));
         commitTerms.add(core.term());
         if (member.log().entry(index).type() == EntryType.CONF) {
@@ -193,7 +215,13 @@ final class SafetyChecker implements SimLog.Observer {
   }
 
   private void committed(ClusterConfig next) {
-    ClusterConfig before = committedConfig();
+    if (next.logIndex() != recoveryIndex) {
+      checkChange(committedConfig(), next);
+    }
+    committedConfigs.add(next);
+  }
+
+  private static void checkChange(ClusterConfig before, ClusterConfig next) {
     require(next.previousLogIndex() <= before.logIndex(), "%s follows %s", next, before);
     Set<Integer> changedVoters = new TreeSet<>(voters(before));
     for (int voter : voters(next)) {
@@ -209,7 +237,6 @@ final class SafetyChecker implements SimLog.Observer {
           "server id %d is used again",
           server.serverId());
     }
-    committedConfigs.add(next);
   }
 
   private static List<Integer> voters(ClusterConfig config) {

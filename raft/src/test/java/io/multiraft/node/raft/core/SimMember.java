@@ -24,6 +24,7 @@ final class SimMember {
   private SimLog log;
   private int life;
   private boolean destroyed;
+  private boolean survivor;
   private boolean crashingAtNextWrite;
   private long pausedUntilNanos;
   private long tickNanos = Long.MAX_VALUE;
@@ -115,6 +116,12 @@ final class SimMember {
     stopped();
     nodeUp = false;
     destroyed = true;
+  }
+
+  /** It ends to start again as the only member. */
+  void survived() {
+    stopped();
+    survivor = true;
   }
 
   /** What the member's clock shows at this time. */
@@ -214,6 +221,6 @@ final class SimMember {
   /** A leader that has removed itself may still send requests, which this member may ignore. */
   boolean knowsAsRemoved(int serverId) {
     return core().config().server(serverId).isEmpty()
-        && serverId <= core().config().highestServerId();
+        && (survivor || serverId <= core().config().highestServerId());
   }
 }

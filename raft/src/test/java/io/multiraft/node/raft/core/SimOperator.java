@@ -1,6 +1,9 @@
 package io.multiraft.node.raft.core;
 
 import io.multiraft.node.raft.ClusterConfig;
+import io.multiraft.node.raft.ConfigCodec;
+import io.multiraft.node.raft.EntryType;
+import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.MembershipChange.AddLearner;
 import io.multiraft.node.raft.MembershipChange.Demote;
@@ -9,8 +12,10 @@ import io.multiraft.node.raft.MembershipChange.Remove;
 import io.multiraft.node.raft.MembershipChange.SetPriority;
 import io.multiraft.node.raft.MembershipResult;
 import io.multiraft.node.raft.NodeRef;
+import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.SimCounts.What;
+import io.multiraft.node.raft.core.SimDisk.LogRecord;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -36,7 +41,7 @@ final class SimOperator {
     runtime.input(
         leader,
         (core, now) -> {
-          MembershipChange change = choose(core.config());
+          MembershipChange change = world.isGivenUp(leader) ? null : choose(core.config());
           if (change == null || leavesTooFew(MembershipChanges.after(core.config(), change))) {
             return;
           }
@@ -69,7 +74,8 @@ final class SimOperator {
   /** A new member, running and empty before anyone knows it, or one whose addition was lost. */
   private MembershipChange addition(ClusterConfig config) {
     int id = config.highestServerId() + 1;
-    while (world.member(id) != null && world.member(id).isDestroyed()) {
+    while (world.member(id) != null
+        && (world.member(id).isDestroyed() || world.isGivenUp(world.member(id)))) {
       id++;
     }
     if (id > SimWorld.MAX_SERVER_ID) {
@@ -108,9 +114,50 @@ final class SimOperator {
     }
   }
 
+  /** Cuts a member off, and later lets it continue alone. The others keep their disks and run. */
+  void recoverWithoutMajority() {
+    SimMember survivor = world.randomMember();
+    runtime.network().cutOff(survivor.id(), survivor.id());
+    world.clock().after(world.random().nextLong(500 * SimProfile.MILLI), () -> recover(survivor));
+  }
+
+  /** Writes what a node does: a committed configuration of the next term. */
+  private void recover(SimMember survivor) {
+    if (!mayContinueAlone(survivor)) {
+      return;
+    }
+    world.say(() -> survivor.id() + " continues alone");
+    RaftCore core = survivor.core();
+    long term = core.term() + 1;
+    long index = survivor.log().lastIndex() + 1;
+    byte[] alone = ConfigCodec.encode(core.config().survivor(survivor.id(), index));
+    survivor
+        .disk()
+        .submit(
+            0,
+            List.of(
+                new LogRecord.Entries(index, List.of(LogEntry.of(term, EntryType.CONF, alone))),
+                new LogRecord.Hard(new HardState(term, HardState.NO_VOTE, index))));
+    survivor.disk().finishOldest();
+    world.giveUpAllBut(survivor, world.checker().afterRecovery(core.commitIndex(), index));
+    survivor.survived();
+    runtime.start(survivor);
+  }
+
+  /** It is a member without a leader, and has no write and no snapshot pending. */
+  private static boolean mayContinueAlone(SimMember member) {
+    return member.isUp()
+        && member.core().leaderServerId() == Role.NO_LEADER
+        && member.core().config().server(member.id()).isPresent()
+        && member.disk().isIdle()
+        && member.disk().snapshot().stream()
+            .allMatch(snapshot -> snapshot.meta().index() <= member.core().commitIndex());
+  }
+
   /** A member's disk is lost for ever, unless a quorum could be lost with it. */
   void loseDisk(SimMember member) {
-    if (world.checker().configsThatMayCount().stream()
+    if (!world.isGivenUp(member)
+        && world.checker().configsThatMayCount().stream()
             .allMatch(config -> survives(config, member.id()))
         && allKnowWithout(member)) {
       world.count(What.DISK_LOST);

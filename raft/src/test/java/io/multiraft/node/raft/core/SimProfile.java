@@ -61,6 +61,12 @@ record SimProfile(
         random.nextInt(3) == 0 ? 0 : 1 + random.nextInt(6));
   }
 
+  /** Any world in which a recovered group gets new members, and that has no NuRaft server. */
+  static SimProfile ofRecovery(RandomGenerator random) {
+    SimProfile profile = of(random);
+    return profile.membershipChanges && !profile.nuRaftServer ? profile : ofRecovery(random);
+  }
+
   /** Nothing else happens to these five members: figure 8 of the Raft paper needs a rare order. */
   static SimProfile ofLonelyLeaders() {
     return new SimProfile(

@@ -20,7 +20,6 @@ final class SimRuntime implements SimNetwork.Ends {
   private final SimWorld world;
   private final SimProfile profile;
   private final SimClock clock;
-  private final SafetyChecker checker;
   private final ClusterConfig founders;
   private final SimNetwork network;
   private final SimSnapshots snapshots;
@@ -35,7 +34,6 @@ final class SimRuntime implements SimNetwork.Ends {
     this.founders = founders;
     profile = world.profile();
     clock = world.clock();
-    checker = world.checker();
     network = new SimNetwork(world, this);
     snapshots = new SimSnapshots(world, this);
     nodes = new SimNodes(world, this);
@@ -54,7 +52,7 @@ final class SimRuntime implements SimNetwork.Ends {
     disk.snapshot()
         .filter(snapshot -> snapshot.meta().index() > disk.lastIndex())
         .ifPresent(snapshot -> world.count(What.SNAPSHOT_NEWER_THAN_LOG_AT_START));
-    SimLog log = new SimLog(disk, checker);
+    SimLog log = new SimLog(disk, world.checker(member));
     RaftCore core =
         new RaftCore(
             profile.raftConfig(),
@@ -180,7 +178,7 @@ final class SimRuntime implements SimNetwork.Ends {
   /** Does what the member's Readys ask for. */
   private void settle(SimMember member) {
     RaftCore core = member.core();
-    checker.check(member);
+    world.checker(member).check(member);
     while (core.hasReady()) {
       Ready ready = core.takeReady();
       if (ready.stateChanged()) {
@@ -317,7 +315,7 @@ final class SimRuntime implements SimNetwork.Ends {
   }
 
   private void send(SimMember from, Outgoing outgoing) {
-    checker.sent(from, outgoing);
+    world.checker(from).sent(from, outgoing);
     RaftMessage message = outgoing.message();
     if (message instanceof RaftMessage.Response) {
       from.responseLeft(outgoing.toServerId(), message.correlation());
@@ -360,7 +358,8 @@ final class SimRuntime implements SimNetwork.Ends {
   }
 
   void read(SimMember member, long readId) {
-    reads.put(readId, new Read(checker.committed(), member.id(), clock.elapsedNanos()));
+    reads.put(
+        readId, new Read(world.checker(member).committed(), member.id(), clock.elapsedNanos()));
     world.say(() -> "%d is asked to read (%d)".formatted(member.id(), readId));
     input(member, (core, now) -> core.readIndex(readId, now));
   }
@@ -373,7 +372,7 @@ final class SimRuntime implements SimNetwork.Ends {
     Read read = reads.remove(result.readId());
     SafetyChecker.require(read != null && read.serverId == member.id(), "answered twice");
     if (result instanceof ReadResult.Confirmed confirmed) {
-      checker.readConfirmed(confirmed.readIndex(), read.committedWhenCalled);
+      world.checker(member).readConfirmed(confirmed.readIndex(), read.committedWhenCalled);
       count(member, read);
     } else {
       world.count(What.READ_FAILED);

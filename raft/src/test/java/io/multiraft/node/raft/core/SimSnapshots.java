@@ -47,7 +47,7 @@ final class SimSnapshots {
     }
     SnapshotMeta meta = new SnapshotMeta(index, member.log().term(index), configAt(member, index));
     SimDisk.Snapshot snapshot = new SimDisk.Snapshot(meta, member.log().prefixHash(index));
-    world.checker().snapshotTaken(snapshot);
+    world.checker(member).snapshotTaken(snapshot);
     int life = member.life();
     world
         .clock()
@@ -91,7 +91,7 @@ final class SimSnapshots {
   void sendUnasked() {
     SimMember leader = world.leader();
     SimMember follower = world.randomMember();
-    if (leader != null && follower != leader) {
+    if (leader != null && follower != leader && !world.isGivenUp(follower)) {
       leader.disk().snapshot().ifPresent(snapshot -> send(leader, follower.id(), snapshot));
     }
   }
@@ -204,7 +204,7 @@ final class SimSnapshots {
     world.count(What.SNAPSHOT_INSTALLED);
     SimDisk.Snapshot snapshot = member.disk().snapshot().orElseThrow();
     SafetyChecker.require(snapshot.meta().equals(meta), "another snapshot is installed: %s", meta);
-    world.checker().restored(snapshot);
+    world.checker(member).restored(snapshot);
     member.appliedTo(meta.index());
     member.core().applied(meta.index());
   }

@@ -21,10 +21,11 @@ final class SimWorld {
   private final Consumer<String> trace;
   private final SimProfile profile;
   private final SimCounts counts = new SimCounts();
-  private final SafetyChecker checker = new SafetyChecker();
   private final SimClock clock = new SimClock();
   private final Map<Integer, SimMember> members = new TreeMap<>();
   private final List<SimMember> living = new ArrayList<>();
+  private final Map<Integer, SafetyChecker> givenUp = new TreeMap<>();
+  private SafetyChecker checker = new SafetyChecker();
   private boolean healed;
 
   SimWorld(long seed, Function<RandomGenerator, SimProfile> profiles, Consumer<String> trace) {
@@ -56,6 +57,22 @@ final class SimWorld {
 
   SafetyChecker checker() {
     return checker;
+  }
+
+  /** Members that were given up continue the history from before the recovery. */
+  SafetyChecker checker(SimMember member) {
+    return givenUp.getOrDefault(member.id(), checker);
+  }
+
+  /** From now on the group is this member and those that it adds, with a history of their own. */
+  void giveUpAllBut(SimMember survivor, SafetyChecker recovered) {
+    members.keySet().forEach(id -> givenUp.put(id, checker));
+    givenUp.remove(survivor.id());
+    checker = recovered;
+  }
+
+  boolean isGivenUp(SimMember member) {
+    return givenUp.containsKey(member.id());
   }
 
   SimClock clock() {
@@ -96,11 +113,11 @@ final class SimWorld {
     return living.get(random.nextInt(living.size()));
   }
 
-  /** Any member that believes to lead, null if none does. */
+  /** Any member that believes to lead and was not given up, null if none does. */
   SimMember leader() {
     List<SimMember> leaders = new ArrayList<>();
     for (SimMember member : living) {
-      if (member.isUp() && member.core().role() == Role.LEADER) {
+      if (member.isUp() && member.core().role() == Role.LEADER && !isGivenUp(member)) {
         leaders.add(member);
       }
     }

@@ -72,6 +72,18 @@ final class Simulation {
     return new ServerConfig(id, 0, "host-" + id + ":1", aux, learner, false, priority);
   }
 
+  /** A world in which one member may continue without the others, which come back. */
+  static Simulation ofRecovery(long seed, Consumer<String> trace) {
+    Simulation simulation = new Simulation(seed, SimProfile::ofRecovery, trace);
+    simulation
+        .world
+        .clock()
+        .after(
+            simulation.random.nextLong(CHAOS_NANOS / 4),
+            simulation.operator::recoverWithoutMajority);
+    return simulation;
+  }
+
   SimCounts run() {
     repeat(profile.meanFaultNanos(), this::fault);
     world.clock().after(random.nextLong(profile.meanRequestNanos()), this::request);
@@ -119,7 +131,9 @@ final class Simulation {
             nanos,
             () -> {
               world.count(What.EVENT);
-              world.members().forEach(world.checker()::checkLeaderCompleteness);
+              world
+                  .members()
+                  .forEach(member -> world.checker(member).checkLeaderCompleteness(member));
             });
   }
 

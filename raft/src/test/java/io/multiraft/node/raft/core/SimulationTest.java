@@ -1,6 +1,7 @@
 package io.multiraft.node.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.multiraft.node.raft.core.SimCounts.What;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ class SimulationTest {
   private static final long FIRST_SEED = Long.getLong("multiraft.firstSeed", 1);
   private static final int TRACE_TAIL_LINES = 60;
   private static final int LONELY_SEEDS = 100 * EFFORT;
+  private static final int RECOVERY_SEEDS = 50 * EFFORT;
   private static final int LOST_LOG_SEEDS = 20 * EFFORT;
 
   @Test
@@ -87,6 +89,27 @@ class SimulationTest {
     for (long seed = 1; seed <= LOST_LOG_SEEDS; seed++) {
       assertThat(LostLogs.violation(seed)).as("seed %d", seed).isNull();
     }
+  }
+
+  /** Those that a recovery without a majority gave up keep their disks, and may elect a leader. */
+  @Test
+  void recoveredGroupIgnoresMembersThatReturn() {
+    Long only = Long.getLong("multiraft.seed");
+    if (only != null) {
+      Simulation.ofRecovery(only, System.out::println).run();
+      return;
+    }
+    for (long seed = FIRST_SEED; seed < FIRST_SEED + RECOVERY_SEEDS; seed++) {
+      assertThatCode(Simulation.ofRecovery(seed, null)::run)
+          .as("seed %d", seed)
+          .doesNotThrowAnyException();
+    }
+  }
+
+  /** A survivor took the commit index of a member that had returned for that of its own log. */
+  @Test
+  void survivorCommitsOnlyWhatItsLeadersHave() {
+    Simulation.ofRecovery(585, null).run();
   }
 
   private static void run(long seed, SimCounts counts, Map<Long, Throwable> failures) {
