@@ -69,6 +69,8 @@ final class RoleTransitions {
   boolean wasRemoved(int serverId) {
     ClusterConfig config = state.membership().inForce();
     return config.logIndex() > 0
+        // A new member replays old configurations; a recovery may have undone a removal in them.
+        && state.selfServerId() <= config.highestServerId()
         && config.server(serverId).isEmpty()
         && (isFormerId(serverId) || isOnlyVoter())
         && !state.membership().hasNuRaftServer();

@@ -112,6 +112,12 @@ class SimulationTest {
     Simulation.ofRecovery(585, null).run();
   }
 
+  /** A new member restarted after it had replayed its leader's removal, which a recovery undid. */
+  @Test
+  void newMemberFollowsASurvivorThatWasBeingRemoved() {
+    Simulation.ofRecovery(7_106, null).run();
+  }
+
   private static void run(long seed, SimCounts counts, Map<Long, Throwable> failures) {
     try {
       counts.add(new Simulation(seed, null).run());
