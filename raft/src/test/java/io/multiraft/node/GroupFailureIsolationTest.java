@@ -248,42 +248,28 @@ class GroupFailureIsolationTest {
       for (int i = 0; i < 63; i++) {
         server.append(large);
       }
-      CompletableFuture<ResponseFrame> answer = new CompletableFuture<>();
-      ReplicaInspector.request(
-          server,
-          RequestFrame.ofClient(
-              MessageType.CLIENT_REQUEST,
-              1,
-              42,
-              List.of(
-                  LogEntry.of(0, EntryType.APP_LOG, new byte[1]),
-                  LogEntry.of(0, EntryType.APP_LOG, large),
-                  LogEntry.of(0, EntryType.APP_LOG, new byte[1]))),
-          new RaftCaller(Optional.empty(), "a client"),
-          new Answer(answer));
-      CompletableFuture<ResponseFrame> behind = new CompletableFuture<>();
-      ReplicaInspector.request(
-          server,
-          RequestFrame.ofClient(MessageType.GROUP_INFO_REQUEST, 1, 43, List.of()),
-          new RaftCaller(Optional.empty(), "a client"),
-          new Answer(behind));
+      CompletableFuture<ResponseFrame> answer =
+          ReplicaInspector.request(
+              server,
+              RequestFrame.ofClient(
+                  MessageType.CLIENT_REQUEST,
+                  1,
+                  42,
+                  List.of(
+                      LogEntry.of(0, EntryType.APP_LOG, new byte[1]),
+                      LogEntry.of(0, EntryType.APP_LOG, large),
+                      LogEntry.of(0, EntryType.APP_LOG, new byte[1]))),
+              new RaftCaller(Optional.empty(), "a client"));
+      CompletableFuture<ResponseFrame> behind =
+          ReplicaInspector.request(
+              server,
+              RequestFrame.ofClient(MessageType.GROUP_INFO_REQUEST, 1, 43, List.of()),
+              new RaftCaller(Optional.empty(), "a client"));
       behind.get(30, TimeUnit.SECONDS); // so the commands were handled before writes continue
       cluster.files(1).thaw();
       assertThat(answer.get(30, TimeUnit.SECONDS).resultCode()).isEqualTo(ResultCode.BUSY);
       byte[] count = server.append("last".getBytes(UTF_8)).get(30, TimeUnit.SECONDS);
       assertThat(count).asString(UTF_8).isEqualTo("65");
-    }
-  }
-
-  private record Answer(CompletableFuture<ResponseFrame> to) implements Responder {
-    @Override
-    public void respond(ResponseFrame response) {
-      to.complete(response);
-    }
-
-    @Override
-    public void drop() {
-      to.completeExceptionally(new AssertionError("not answered"));
     }
   }
 
@@ -316,21 +302,20 @@ class GroupFailureIsolationTest {
       cluster.files(1).freeze(); // so that the new term is not durable before the member stops
       ClusterConfig config = ClusterConfig.initial(cluster.members());
       SnapshotInfo info = new SnapshotInfo(SnapshotInfo.RAW_BINARY, 10, 5, 100, config);
-      CompletableFuture<ResponseFrame> answer = new CompletableFuture<>();
-      ReplicaInspector.request(
-          cluster.member(1, 1),
-          RequestFrame.legacy(
-                  MessageType.INSTALL_SNAPSHOT_REQUEST,
-                  2,
-                  1,
-                  5,
-                  5,
-                  10,
-                  10,
-                  List.of(new SnapshotSyncRequest(info, 0, false, new byte[10]).toEntry(5)))
-              .extended(1, 42),
-          new RaftCaller(Optional.of(cluster.node(2).self()), "the other member"),
-          new Answer(answer));
+      CompletableFuture<ResponseFrame> answer =
+          ReplicaInspector.request(
+              cluster.member(1, 1),
+              RequestFrame.legacy(
+                      MessageType.INSTALL_SNAPSHOT_REQUEST,
+                      2,
+                      1,
+                      5,
+                      5,
+                      10,
+                      10,
+                      List.of(new SnapshotSyncRequest(info, 0, false, new byte[10]).toEntry(5)))
+                  .extended(1, 42),
+              new RaftCaller(Optional.of(cluster.node(2).self()), "the other member"));
       CompletableFuture<Void> removed = groups.remove(1, "uid-1", OptionalInt.empty());
       assertThat(answer.get(60, TimeUnit.SECONDS).resultCode()).isEqualTo(ResultCode.REMOVED_GROUP);
       cluster.files(1).thaw();

@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.multiraft.node.group.manager.GroupUsage;
+import io.multiraft.node.group.replica.ReplicaInspector;
+import io.multiraft.node.port.shared.RaftCaller;
+import io.multiraft.node.wire.MessageType;
+import io.multiraft.node.wire.RequestFrame;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +58,22 @@ class GroupUsageTest {
 
   private static GroupUsage usage(TestCluster cluster, int nodeId) {
     return cluster.node(nodeId).groups().usage().get(0);
+  }
+
+  /** As from a member that returns after a recovery, and happens to have the same term. */
+  @Test
+  void ignoredLeaderCausesNoLag() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, 1)) {
+      cluster.addGroup(1);
+      RaftServer leader = cluster.member(cluster.awaitLeader(1), 1);
+      long term = leader.status().term();
+      RequestFrame heartbeat =
+          RequestFrame.legacy(
+              MessageType.APPEND_ENTRIES_REQUEST, 2, 1, term, term, 1_000, 1_000, List.of());
+      ReplicaInspector.request(leader, heartbeat, new RaftCaller(Optional.empty(), "given up"))
+          .get(60, TimeUnit.SECONDS);
+      assertThat(usage(cluster, 1).lag()).isLessThan(100);
+    }
   }
 
   @Test

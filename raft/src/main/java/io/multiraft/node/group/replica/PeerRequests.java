@@ -85,8 +85,10 @@ final class PeerRequests {
 
   /** Passes a message of another member to the core. */
   private void step(int sourceId, RaftMessage.Request message, RaftCaller caller) {
-    if (message instanceof RaftMessage.QuiesceRequest) {
-      quiescence.onLeaderMessage(caller.bootNumber());
+    if (message instanceof RaftMessage.QuiesceRequest quiesce) {
+      if (isLeader(sourceId, quiesce.term())) {
+        quiescence.onLeaderMessage(caller.bootNumber());
+      }
     } else if (message instanceof RaftMessage.OutOfLogRequest) {
       LOG.warn("{} needs entries that leader {} has already compacted", executor, sourceId);
     } else if (message instanceof RaftMessage.ReconnectRequest && core.role() == Role.LEADER) {
@@ -98,12 +100,17 @@ final class PeerRequests {
     if (message instanceof RaftMessage.PriorityRequest) {
       status.priorityChanged();
     }
-    if (message instanceof RaftMessage.AppendRequest append && append.term() == core.term()) {
+    if (message instanceof RaftMessage.AppendRequest append && isLeader(sourceId, append.term())) {
       status.leaderCommitted(append.term(), append.commitIndex(), now, nodeLog.isOutOfSpace());
       state.leaderCommitted(append.commitIndex());
       quiescence.onLeaderMessage(caller.bootNumber());
     }
     executor.markDirty();
+  }
+
+  /** The core ignores deposed leaders, and those that a recovery gave up. */
+  private boolean isLeader(int serverId, long term) {
+    return term == core.term() && serverId == core.leaderServerId();
   }
 
   /**

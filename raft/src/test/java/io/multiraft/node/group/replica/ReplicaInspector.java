@@ -11,10 +11,12 @@ import io.multiraft.node.port.shared.RaftCaller;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.wire.RequestFrame;
+import io.multiraft.node.wire.ResponseFrame;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Gives tests access to private state of replicas. */
@@ -131,5 +133,25 @@ public final class ReplicaInspector {
   public static void request(
       RaftServer member, RequestFrame request, RaftCaller caller, Responder responder) {
     group(member).requests().onRequest(request, caller, responder);
+  }
+
+  /** The same; completes with the response. */
+  public static CompletableFuture<ResponseFrame> request(
+      RaftServer member, RequestFrame request, RaftCaller caller) {
+    CompletableFuture<ResponseFrame> response = new CompletableFuture<>();
+    request(member, request, caller, new Answer(response));
+    return response;
+  }
+
+  private record Answer(CompletableFuture<ResponseFrame> to) implements Responder {
+    @Override
+    public void respond(ResponseFrame response) {
+      to.complete(response);
+    }
+
+    @Override
+    public void drop() {
+      to.completeExceptionally(new AssertionError("not answered"));
+    }
   }
 }
