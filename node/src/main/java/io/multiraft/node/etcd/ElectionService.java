@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.CampaignRequest;
 import io.etcd.jetcd.api.CampaignResponse;
 import io.etcd.jetcd.api.ElectionGrpc;
-import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.LeaderKey;
 import io.etcd.jetcd.api.LeaderRequest;
 import io.etcd.jetcd.api.LeaderResponse;
 import io.etcd.jetcd.api.ProclaimRequest;
 import io.etcd.jetcd.api.ProclaimResponse;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResignRequest;
 import io.etcd.jetcd.api.ResignResponse;
 import io.grpc.Status;
@@ -17,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.etcd.KeyQueue.Place;
+import io.multiraft.node.kv.KvException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -58,11 +59,9 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
         observer,
         queue.awaitTurn(observer, entered),
         place -> {
-          if (!queue.exists(place)) {
-            throw notLeader();
-          }
+          long revision = queue.revisionIfExists(place).orElseThrow(ElectionService::notLeader);
           return CampaignResponse.newBuilder()
-              .setHeader(UnaryCalls.header(queue.group(), queue.group().store().revision()))
+              .setHeader(UnaryCalls.header(queue.group(), revision))
               .setLeader(
                   LeaderKey.newBuilder()
                       .setName(request.getName())
@@ -122,16 +121,17 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase {
   public void leader(LeaderRequest request, StreamObserver<LeaderResponse> observer) {
     KeyQueue queue = queue(request.getName());
     calls.answerReadBySize(
-        observer,
-        queue.group().server().readBarrier(),
-        queue::isShort,
-        () -> response(queue, queue.oldest().orElseThrow(() -> refusal("election: no leader"))));
+        observer, queue.group().server().readBarrier(), queue::isShort, () -> leader(queue));
   }
 
-  private static LeaderResponse response(KeyQueue queue, KeyValue leader) {
+  private static LeaderResponse leader(KeyQueue queue) throws KvException {
+    RangeResponse read = queue.readOldest();
+    if (read.getKvsCount() == 0) {
+      throw refusal("election: no leader");
+    }
     return LeaderResponse.newBuilder()
-        .setHeader(UnaryCalls.header(queue.group(), queue.group().store().revision()))
-        .setKv(leader)
+        .setHeader(UnaryCalls.header(queue.group(), read.getHeader().getRevision()))
+        .setKv(read.getKvs(0))
         .build();
   }
 

@@ -22,6 +22,7 @@ import io.multiraft.node.kv.KvException;
 import io.multiraft.node.kv.KvRequests;
 import io.multiraft.node.kv.KvResult;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -155,17 +156,12 @@ final class KeyQueue {
         .thenApply(result -> KvResult.decode(result, TxnResponse.newBuilder()).build());
   }
 
-  /** Returns the owner's key, according to this member's state. */
-  Optional<KeyValue> oldest() throws KvException {
-    return readOldest().getKvsList().stream().findFirst();
-  }
-
-  /** Whether an event loop has the time to find the {@link #oldest} key. */
+  /** Whether an event loop has the time for {@link #readOldest}. */
   boolean isShort() {
     return group.store().isQuickRead(all().build());
   }
 
-  /** Like {@link #oldest}, with the revision of the read in the header. */
+  /** Reads the owner's key from this member's state; the header has the revision of the read. */
   RangeResponse readOldest() throws KvException {
     RangeRequest oldest =
         all()
@@ -195,11 +191,13 @@ final class KeyQueue {
     return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end);
   }
 
-  /** Whether the key still exists, according to this member's state. */
-  boolean exists(Place place) throws KvException {
+  /** Returns this member's revision if the key still exists there. */
+  OptionalLong revisionIfExists(Place place) throws KvException {
     RangeRequest own = RangeRequest.newBuilder().setKey(place.key()).build();
-    return range(group.restoredStore(), own).getKvsList().stream()
-        .anyMatch(found -> found.getCreateRevision() == place.revision());
+    RangeResponse read = range(group.restoredStore(), own);
+    return read.getKvsCount() > 0 && read.getKvs(0).getCreateRevision() == place.revision()
+        ? OptionalLong.of(read.getHeader().getRevision())
+        : OptionalLong.empty();
   }
 
   /**

@@ -12,6 +12,7 @@ import io.grpc.stub.StreamObserver;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.kv.KvResult;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * etcd's Lock service: the owner of the oldest key with the lock's name as prefix holds the lock.
@@ -33,11 +34,12 @@ final class LockService extends LockGrpc.LockImplBase {
         observer,
         queue.awaitTurn(observer, queue.enter(request.getLease(), Optional.empty())),
         place -> {
-          if (!queue.exists(place)) {
+          OptionalLong revision = queue.revisionIfExists(place);
+          if (revision.isEmpty()) {
             throw Status.UNKNOWN.withDescription("mutex: session is expired").asException();
           }
           return LockResponse.newBuilder()
-              .setHeader(UnaryCalls.header(queue.group(), queue.group().store().revision()))
+              .setHeader(UnaryCalls.header(group, revision.getAsLong()))
               .setKey(place.key())
               .build();
         });

@@ -127,8 +127,9 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
                   store,
                   AuthChecks::requireRootForAllKeys,
                   () -> store.hash(request.getRevision()));
+          long revision = request.getRevision() == 0 ? hash.hashRevision() : store.revision();
           return HashKVResponse.newBuilder()
-              .setHeader(UnaryCalls.header(group, group.store().revision()))
+              .setHeader(UnaryCalls.header(group, revision))
               .setHash(hash.hash())
               .setCompactRevision(hash.compactRevision())
               .setUnknownFields(number(HASH_REVISION_FIELD, hash.hashRevision()))
@@ -145,11 +146,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         observer,
         () -> {
           KeyValueStateMachine store = group.restoredStore();
-          int hash =
-              caller.read(store, AuthChecks::requireRootForAllKeys, () -> store.hash(0).hash());
+          KvHash hash = caller.read(store, AuthChecks::requireRootForAllKeys, () -> store.hash(0));
           return HashResponse.newBuilder()
-              .setHeader(UnaryCalls.header(group, group.store().revision()))
-              .setHash(hash == 0 ? EMPTY_HASH : hash)
+              .setHeader(UnaryCalls.header(group, hash.hashRevision()))
+              .setHash(hash.hash() == 0 ? EMPTY_HASH : hash.hash())
               .build();
         });
   }

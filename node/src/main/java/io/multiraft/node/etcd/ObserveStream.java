@@ -88,7 +88,7 @@ final class ObserveStream {
     current.ifPresent(this::ignoreOtherCandidates);
     if (!current.equals(owner)) {
       owner = current;
-      current.ifPresent(this::send);
+      current.ifPresent(value -> send(value, read.getHeader().getRevision()));
     }
     return read.getHeader().getRevision() + 1;
   }
@@ -118,7 +118,7 @@ final class ObserveStream {
         ignoreOtherCandidates(change);
       }
       owner = Optional.of(change);
-      send(change);
+      send(change, change.getModRevision());
     }
     return read.upToRevision() + 1;
   }
@@ -127,11 +127,12 @@ final class ObserveStream {
     condition.listenTo(KeyRange.of(ownerKey.getKey(), ByteString.EMPTY));
   }
 
-  private synchronized void send(KeyValue value) {
+  /** Sends the value that the election had at this revision. */
+  private synchronized void send(KeyValue value, long revision) {
     if (!ended) {
       client.onNext(
           LeaderResponse.newBuilder()
-              .setHeader(UnaryCalls.header(queue.group(), queue.group().store().revision()))
+              .setHeader(UnaryCalls.header(queue.group(), revision))
               .setKv(value)
               .build());
     }

@@ -58,6 +58,9 @@ public final class InMemoryGroup implements RaftServer {
   /** Runs in the thread that is about to read the state. */
   volatile Runnable onRead = () -> {};
 
+  /** Runs in the thread that is about to look at metadata, such as the revision. */
+  volatile Runnable onMetadata = () -> {};
+
   volatile boolean caughtUp = true;
   volatile int appends;
 
@@ -174,6 +177,7 @@ public final class InMemoryGroup implements RaftServer {
 
   @Override
   public StateMachine stateMachine() {
+    onMetadata.run();
     return applied;
   }
 

@@ -51,15 +51,15 @@ class KeyQueueTest {
     TestObserver<Void> again = new TestObserver<>(answer -> {});
     queue.awaitTurn(again, queue.enter(holder.lease(), Optional.empty())).join();
     again.cancel();
-    assertThat(queue.exists(holder)).isTrue();
+    assertThat(queue.revisionIfExists(holder)).isPresent();
 
     TestObserver<Void> atOnce = new TestObserver<>(answer -> {});
     slow.awaitTurn(atOnce, slow.enter(holder.lease(), Optional.empty()));
     atOnce.cancel();
-    assertThat(queue.exists(holder)).as("nobody had looked whose turn it is").isTrue();
+    assertThat(queue.revisionIfExists(holder)).as("nobody had looked whose turn it is").isPresent();
 
     first.cancel();
-    assertThat(queue.exists(holder)).as("later calls have put it").isTrue();
+    assertThat(queue.revisionIfExists(holder)).as("later calls have put it").isPresent();
   }
 
   @Test
@@ -67,7 +67,7 @@ class KeyQueueTest {
     TestObserver<Void> client = new TestObserver<>(answer -> {});
     Place holder = queue.awaitTurn(client, queue.enter(0, Optional.empty())).join();
     client.cancel();
-    assertThat(queue.exists(holder)).isFalse();
+    assertThat(queue.revisionIfExists(holder)).isEmpty();
   }
 
   @Test
@@ -97,7 +97,7 @@ class KeyQueueTest {
     again.cancel();
 
     group.catchUp();
-    assertThat(queue.exists(holder)).isTrue();
+    assertThat(queue.revisionIfExists(holder)).isPresent();
   }
 
   /**
@@ -109,9 +109,9 @@ class KeyQueueTest {
     Place abandoned = enter();
     TestObserver<Void> again = new TestObserver<>(answer -> {});
     queue.awaitTurn(again, queue.enter(abandoned.lease(), Optional.empty()));
-    assertThat(queue.exists(abandoned)).isTrue();
+    assertThat(queue.revisionIfExists(abandoned)).isPresent();
     again.cancel();
-    assertThat(queue.exists(abandoned)).isFalse();
+    assertThat(queue.revisionIfExists(abandoned)).isEmpty();
   }
 
   @Test
@@ -123,7 +123,7 @@ class KeyQueueTest {
     Place last = queue.enter(first.lease(), Optional.empty()).join();
 
     assertThat(last.revision()).isEqualTo(first.revision());
-    assertThat(queue.oldest().orElseThrow().getValue()).isEqualTo(value);
+    assertThat(queue.readOldest().getKvs(0).getValue()).isEqualTo(value);
   }
 
   @Test

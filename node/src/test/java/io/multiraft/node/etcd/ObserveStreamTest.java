@@ -21,11 +21,13 @@ class ObserveStreamTest {
   private final InMemoryGroup group = new InMemoryGroup(7, "team-a");
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final List<String> seen = new ArrayList<>();
+  private final List<Long> revisions = new ArrayList<>();
   private final TestObserver<LeaderResponse> client = new TestObserver<>(this::receive);
   private boolean slow;
 
   private void receive(LeaderResponse response) {
     seen.add(response.getKv().getValue().toStringUtf8());
+    revisions.add(response.getHeader().getRevision());
     if (slow) {
       client.setReady(false);
     }
@@ -173,6 +175,17 @@ class ObserveStreamTest {
     put("throne/2", "d");
     runWorkers();
     assertThat(seen).containsExactly("a", "c", "d");
+  }
+
+  /** Clients continue with a watch from the next revision. */
+  @Test
+  void headerIsNotAheadOfItsValue() {
+    put("throne/1", "a");
+    observe();
+    put("throne/1", "b");
+    put("throne/1", "c");
+    runWorkers();
+    assertThat(revisions).containsExactly(2L, 3L, 4L);
   }
 
   private void compact() {
