@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.WatchCreateRequest;
+import io.etcd.jetcd.api.WatchRequest;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -18,6 +20,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.multiraft.node.etcd.transport.Http2Client;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.tls.TlsConfig;
 import java.net.URI;
@@ -137,6 +140,34 @@ class RequestMetricsTest {
               "multiraft_top_groups_quota_used_ratio{group=\"team-a.default\",group_id=\"7\"}",
               "multiraft_top_groups_lag_entries{group=\"team-a.default\",group_id=\"7\"}");
       connection.shutdownNow().awaitTermination(10, TimeUnit.SECONDS);
+    }
+  }
+
+  /** As when a program exits. UNAVAILABLE means that the node fails, and has an alert. */
+  @Test
+  void countsCallsOfAClientThatDisconnectsAsCancelled() throws Exception {
+    try (TlsCluster cluster = new TlsCluster(directory, true, PortLimits.DEFAULT, PLAIN, PLAIN)) {
+      cluster.addGroup(7, "team-a", List.of(1));
+      WatchRequest watch =
+          WatchRequest.newBuilder()
+              .setCreateRequest(WatchCreateRequest.newBuilder().setKey(KEY))
+              .build();
+      try (Http2Client client = new Http2Client(cluster.address(1).getPort())) {
+        client.call(
+            1,
+            Http2Client.request("")
+                .path("/etcdserverpb.Watch/Watch")
+                .add("multiraft-group", "team-a"),
+            Http2Client.framed(watch.toByteArray()));
+        client.awaitMessage();
+      }
+
+      Awaitility.await("the watch has ended on the node")
+          .atMost(60, TimeUnit.SECONDS)
+          .untilAsserted(
+              () ->
+                  assertThat(cluster.samples(1, cluster.pki))
+                      .containsEntry(requests("Watch/Watch", "CANCELLED"), 1.0));
     }
   }
 }

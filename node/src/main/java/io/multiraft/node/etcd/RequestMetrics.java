@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.multiraft.node.etcd.transport.ConnectionRegistry;
 import io.multiraft.node.etcd.transport.ForwardHeaders;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -64,16 +66,29 @@ final class RequestMetrics extends ServerStreamTracer.Factory {
     private final long startedNanos = System.nanoTime();
     private volatile Method method = unknown;
 
+    /** Null until the call has started, and if the connection was closed before. */
+    private volatile BooleanSupplier isConnected;
+
     @Override
     public void serverCallStarted(ServerCallInfo<?, ?> call) {
       method = of(call.getMethodDescriptor());
+      isConnected = call.getAttributes().get(ConnectionRegistry.IS_CONNECTED);
     }
 
     @Override
     public void streamClosed(Status status) {
-      method.count(status.getCode()).increment();
+      method.count(code(status)).increment();
       method.latency.ifPresent(
           timer -> timer.record(System.nanoTime() - startedNanos, TimeUnit.NANOSECONDS));
+    }
+
+    /** gRPC ends the calls of a client that disconnects with UNAVAILABLE, as if the node failed. */
+    private Status.Code code(Status status) {
+      return status.getCode() == Status.Code.UNAVAILABLE
+              && isConnected != null
+              && !isConnected.getAsBoolean()
+          ? Status.Code.CANCELLED
+          : status.getCode();
     }
   }
 

@@ -9,6 +9,7 @@ import java.net.SocketAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -19,6 +20,9 @@ public final class ConnectionRegistry extends ServerTransportFilter {
   /** Set on every call, as are the following attributes. */
   public static final Attributes.Key<ConnectionOrigin> ORIGIN =
       Attributes.Key.create("multiraft-connection-origin");
+
+  public static final Attributes.Key<BooleanSupplier> IS_CONNECTED =
+      Attributes.Key.create("multiraft-is-connected");
 
   static final Attributes.Key<IncompleteRequests> INCOMPLETE_REQUESTS =
       Attributes.Key.create("multiraft-incomplete-requests");
@@ -48,6 +52,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
 
   private record ConnectionState(
       ConnectionOrigin origin,
+      BooleanSupplier isConnected,
       IncompleteRequests incompleteRequests,
       FairExecutor executor,
       Executor shortTasks,
@@ -59,6 +64,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
       Attributes.Builder attributes =
           transport.toBuilder()
               .set(ORIGIN, origin)
+              .set(IS_CONNECTED, isConnected)
               .set(INCOMPLETE_REQUESTS, incompleteRequests)
               .set(EXECUTOR, executor)
               .set(SHORT_TASKS, shortTasks)
@@ -156,6 +162,7 @@ public final class ConnectionRegistry extends ServerTransportFilter {
       GoAway goAway) {
     return new ConnectionState(
         origin,
+        connection::isActive,
         requests,
         executor,
         shortTasks,

@@ -169,6 +169,14 @@ public final class Http2Client implements AutoCloseable {
     }
   }
 
+  /** Reads until a message arrives on any stream. */
+  public void awaitMessage() throws IOException {
+    Frame frame = read();
+    while (frame.type() != Http2FrameTypes.DATA) {
+      frame = read();
+    }
+  }
+
   /** Reads until the stream ends. No other response may be under way. */
   public Response response(int streamId) throws IOException {
     Http2Headers headers = null;
