@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -21,13 +22,11 @@ final class CallCounter implements Interceptor {
       HttpRequest request,
       HttpResponse<?> response,
       AsyncBody.Consumer<List<ByteBuffer>> consumer) {
-    metrics
-        .counter(
-            "multiraft.operator.api.calls",
-            "method",
-            request.method(),
-            "status",
-            Integer.toString(response.code()))
+    Counter.builder("multiraft.operator.api.calls")
+        .description("Calls to the API server, by HTTP method and status")
+        .tag("method", request.method())
+        .tag("status", Integer.toString(response.code()))
+        .register(metrics)
         .increment();
   }
 }
