@@ -64,8 +64,15 @@ spec:
     - name: multiraft
       rules:
         {{- $runbooks := .alerts.runbooks }}
+        {{- $scraped := (.podMonitors).enabled }}
         {{- range $.Files.Get "files/alerts.yml" | fromYamlArray }}
+        {{- if $runbooks }}
         {{- $_ := set .annotations "runbook_url" (printf "%s#%s" $runbooks (lower .alert)) }}
+        {{- end }}
+        {{- if and $scraped (eq .alert "MultiraftOperatorAbsent") }}
+        {{- /* The operator of another release does not count. A PodMonitor's job is its namespace and name. */}}
+        {{- $_ := set . "expr" (printf `absent(multiraft_operator_resources{job="%s/%s"})` $.Release.Namespace (include "multiraft.fullname" $)) }}
+        {{- end }}
         - {{- toYaml . | nindent 10 }}
         {{- end }}
 ---

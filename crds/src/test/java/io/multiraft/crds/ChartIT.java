@@ -527,6 +527,23 @@ class ChartIT {
   }
 
   @Test
+  void alertsHaveNoLinksWithoutRunbooks() {
+    List<JsonNode> rendered =
+        render("--set", "monitoring.alerts.enabled=true,monitoring.alerts.runbooks=null");
+    assertThat(find(rendered, "PrometheusRule", "multiraft").findValues("runbook_url")).isEmpty();
+  }
+
+  /** Otherwise the operator of another release hides that this one is gone. */
+  @Test
+  void alertForAnAbsentOperatorAsksForTheJobOfItsPodMonitor() {
+    List<JsonNode> rendered =
+        render("--set", "monitoring.alerts.enabled=true,monitoring.podMonitors.enabled=true");
+    String namespace = find(rendered, "PodMonitor", "multiraft").at("/metadata/namespace").asText();
+    assertThat(find(rendered, "PrometheusRule", "multiraft").findValuesAsText("expr"))
+        .contains("absent(multiraft_operator_resources{job=\"" + namespace + "/multiraft\"})");
+  }
+
+  @Test
   void kustomizeBaseIsWhatTheChartRenders() throws IOException {
     Path base = Path.of("../deploy/kustomize");
     String[] options = {
