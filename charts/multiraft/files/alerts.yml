@@ -69,7 +69,7 @@
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: No operator reports. Raft groups keep serving, but lost members are not replaced.
+    summary: The operator does not report. Raft groups keep serving, but lost members are not replaced.
 - alert: MultiraftReconciliationsFail
   expr: sum by (controller) (rate(multiraft_operator_reconciliations_seconds_count{outcome="failure"}[10m])) > 0
   for: 30m
@@ -104,9 +104,11 @@
   labels: {severity: warning}
   annotations:
     summary: Writes wait for the disk of {{ $labels.namespace }}/{{ $labels.pod }} all the time.
+# Locks and elections end with DEADLINE_EXCEEDED or UNKNOWN in normal use: another client holds them, or nobody does.
 - alert: MultiraftRequestsFail
   expr: |-
-    sum by (namespace, pod) (rate(multiraft_etcd_requests_total{code=~"UNAVAILABLE|DEADLINE_EXCEEDED|RESOURCE_EXHAUSTED|INTERNAL|UNKNOWN"}[5m]))
+    sum by (namespace, pod) (rate(multiraft_etcd_requests_total{
+        code=~"UNAVAILABLE|DEADLINE_EXCEEDED|RESOURCE_EXHAUSTED|INTERNAL|UNKNOWN", method!~"(Lock|Election)/.+"}[5m]))
       / sum by (namespace, pod) (rate(multiraft_etcd_requests_total[5m])) > 0.05
   for: 10m
   labels: {severity: warning}
@@ -118,10 +120,10 @@
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: One of a hundred reads and writes through {{ $labels.namespace }}/{{ $labels.pod }} takes {{ $value | humanizeDuration }} or more.
+    summary: One of a hundred reads and writes through {{ $labels.namespace }}/{{ $labels.pod }} takes more than a second.
 - alert: MultiraftMemberLags
   expr: max by (namespace, pod, group) (multiraft_top_groups_lag_entries) > 10000
   for: 10m
   labels: {severity: warning}
   annotations:
-    summary: 'The member of {{ $labels.group }} on {{ $labels.namespace }}/{{ $labels.pod }} is {{ $value }} entries behind.'
+    summary: 'The member of {{ $labels.group }} on {{ $labels.namespace }}/{{ $labels.pod }} is {{ $value | printf "%.0f" }} entries behind.'

@@ -78,11 +78,7 @@ final class ChartMonitoring {
               entry(
                   "MultiraftDiskIsSlow",
                   now -> now.with("multiraft_log_pending_bytes", Map.of(), 5e6)),
-              entry(
-                  "MultiraftRequestsFail",
-                  now ->
-                      now.growing(
-                          "multiraft_etcd_requests_total", Map.of("code", "UNAVAILABLE"), 60)),
+              entry("MultiraftRequestsFail", now -> failing(now, "KV/Put", "UNAVAILABLE")),
               entry(
                   "MultiraftRequestsAreSlow",
                   now ->
@@ -97,6 +93,9 @@ final class ChartMonitoring {
   private final PromQl engine;
   private final Samples now;
 
+  /** A node of the same name in another namespace. */
+  private final Samples namesake;
+
   /**
    * @param ofNode the page of a node's metrics
    * @param ofOperator the page of the operator's metrics
@@ -109,6 +108,8 @@ final class ChartMonitoring {
         Samples.of(ofNode, node)
             .and(Samples.of(ofOperator, Map.of("namespace", "multiraft", "pod", "multiraft-0")))
             .settled();
+    this.namesake =
+        Samples.of(ofNode, Map.of("namespace", "other", "pod", "demo-0", "raftcluster", "demo"));
   }
 
   private static Samples resources(Samples now, String kind, String state) {
@@ -140,6 +141,16 @@ final class ChartMonitoring {
         .containsExactly("MultiraftDiskIsSlow");
     assertThat(engine.alerts(syncs(60_000, 0.001), rules)).as("a busy, quick disk").isEmpty();
     assertThat(engine.alerts(syncs(1, 0.3), rules)).as("a nearly idle disk").isEmpty();
+    assertThat(engine.alerts(failing(now, "Election/Leader", "UNKNOWN"), rules))
+        .as("an election without candidates")
+        .isEmpty();
+    assertThat(engine.alerts(failing(now, "Lock/Lock", "DEADLINE_EXCEEDED"), rules))
+        .as("a lock that is held for longer than others wait")
+        .isEmpty();
+  }
+
+  private static Samples failing(Samples now, String method, String code) {
+    return now.growing("multiraft_etcd_requests_total", Map.of("method", method, "code", code), 60);
   }
 
   private Samples syncs(int perMinute, double seconds) {
@@ -155,18 +166,10 @@ final class ChartMonitoring {
             .growing("multiraft_etcd_requests_total", Map.of("code", "UNAVAILABLE"), 1);
     List<String> titles = new ArrayList<>();
     List<String> queries = new ArrayList<>();
-    JsonNode dashboard = new ObjectMapper().readTree(CHART.resolve("dashboard.json").toFile());
-    for (JsonNode panel : dashboard.get("panels")) {
+    for (JsonNode panel : panels()) {
       for (JsonNode target : panel.path("targets")) {
         titles.add(panel.get("title").asText() + ": " + target.get("legendFormat").asText());
-        queries.add(
-            target
-                .get("expr")
-                .asText()
-                .replace("$__rate_interval", "5m")
-                .replace("$group", "team-a.default")
-                .replaceAll("\\$(namespace|cluster|node)", ".*")
-                .replace(VOLUME.get("path"), volume()));
+        queries.add(query(target));
       }
     }
     List<Integer> results = engine.results(busy, queries);
@@ -180,6 +183,33 @@ final class ChartMonitoring {
         .as("panels without data, except those for groups in MULTIRAFT_GROUP_METRICS")
         .containsExactlyInAnyOrder(
             "Size: quota", "Reads: {{pod}}", "Written bytes: {{pod}}", "Watches: {{pod}}");
+  }
+
+  /** Neither the sum of nodes with the same name, nor other Java programs, such as the operator. */
+  void eachNodeHasALineOfItsOwn() throws IOException, InterruptedException {
+    List<String> queries =
+        panels().findParents("expr").stream()
+            .filter(target -> target.get("expr").asText().contains("$node"))
+            .filter(target -> target.get("legendFormat").asText().contains("{{pod}}"))
+            .map(this::query)
+            .toList();
+    assertThat(engine.results(now.and(namesake).inUse(), queries))
+        .as("lines of %s", queries)
+        .containsOnly(2);
+  }
+
+  private static JsonNode panels() throws IOException {
+    return new ObjectMapper().readTree(CHART.resolve("dashboard.json").toFile()).get("panels");
+  }
+
+  private String query(JsonNode target) {
+    return target
+        .get("expr")
+        .asText()
+        .replace("$__rate_interval", "5m")
+        .replace("$group", "team-a.default")
+        .replaceAll("\\$(namespace|cluster|node)", ".*")
+        .replace(VOLUME.get("path"), volume());
   }
 
   private String volume() {

@@ -228,6 +228,7 @@ final class PluginUser {
         new ChartMonitoring(PromQl.build(go.get(), directory), ofNode, ofOperator);
     chart.eachAlertFiresWhenItIsNeeded();
     chart.eachPanelShowsSomething();
+    chart.eachNodeHasALineOfItsOwn();
   }
 
   /** Those of the dashboard and of the alerts. */
