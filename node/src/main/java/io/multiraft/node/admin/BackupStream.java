@@ -54,7 +54,7 @@ final class BackupStream extends ChannelInboundHandlerAdapter {
   }
 
   private void sendNext() {
-    if (reading || ended || !context.channel().isWritable()) {
+    if (reading || ended || offset == backup.fileBytes() || !context.channel().isWritable()) {
       return;
     }
     reading = true;
