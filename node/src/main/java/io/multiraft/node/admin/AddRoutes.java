@@ -89,8 +89,16 @@ final class AddRoutes {
       return Reply.problem(AdminRoutes.problemOf(refused.why()));
     }
     if (result instanceof AddResult.Created made) {
-      return Reply.json(201, lookup.document(made.groupId()));
+      return document(201, made.groupId());
     }
-    return Reply.json(200, lookup.document(((AddResult.Existing) result).groupId()));
+    return document(200, ((AddResult.Existing) result).groupId());
+  }
+
+  private Reply document(int status, int groupId) {
+    try {
+      return Reply.json(status, lookup.document(groupId));
+    } catch (ProblemException e) { // another call has removed it meanwhile
+      return Reply.problem(e.problem());
+    }
   }
 }
