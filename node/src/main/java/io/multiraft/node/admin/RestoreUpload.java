@@ -49,7 +49,9 @@ final class RestoreUpload extends ChannelInboundHandlerAdapter {
   }
 
   static boolean matches(HttpRequest request) {
-    return request.method().equals(HttpMethod.PUT) && PATH.matcher(request.uri()).matches();
+    return request.decoderResult().isSuccess()
+        && request.method().equals(HttpMethod.PUT)
+        && PATH.matcher(request.uri()).matches();
   }
 
   /**

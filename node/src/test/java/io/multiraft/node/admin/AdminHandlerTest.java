@@ -13,6 +13,7 @@ import io.multiraft.node.port.shared.ConnectionAttributes;
 import io.multiraft.node.port.shared.IncompleteMessages;
 import io.multiraft.node.port.shared.PortMetrics;
 import io.multiraft.node.port.tls.Identity;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -59,6 +60,16 @@ class AdminHandlerTest {
     }
 
     assertThat(idlePeriods).as("an hour, in periods of two minutes").isEqualTo(30);
+  }
+
+  @Test
+  void refusesRestoreWithOversizedHeader() {
+    EmbeddedChannel connection = connect();
+    String head = "PUT /v1/groups/1/backup HTTP/1.1\r\nMultiraft-Group: %s\r\n\r\n";
+    connection.writeInbound(Unpooled.copiedBuffer(head.formatted("x".repeat(9_000)), US_ASCII));
+
+    assertThat(connection.isOpen()).isFalse();
+    assertThat(connection.<ByteBuf>readOutbound().toString(US_ASCII)).startsWith("HTTP/1.1 400");
   }
 
   @Test
