@@ -96,6 +96,10 @@ final class GroupWatch extends ChannelInboundHandlerAdapter {
     }
     lastWritableNanos = System.nanoTime();
     List<Change> changes = groups.feed().since(cursor, CHANGES_PER_WRITE);
+    if (hasMissedRemovals()) { // after the read, since the feed may forget them until then
+      context.close();
+      return;
+    }
     if (!changes.isEmpty()) {
       cursor = changes.get(changes.size() - 1).sequence();
       write(
@@ -110,6 +114,11 @@ final class GroupWatch extends ChannelInboundHandlerAdapter {
       syncedAt = -1;
       write(List.of(line("synced", cursor)));
     }
+  }
+
+  /** The initial list needs no removals from before its beginning. */
+  private boolean hasMissedRemovals() {
+    return !groups.feed().knows(listAll ? Math.max(cursor, syncedAt) : cursor);
   }
 
   /** Whether the initial list is being sent, which contains no removed groups. */
