@@ -132,7 +132,10 @@ final class PodStream {
     view.setRefusedNodes(node.refusedNodes());
     view.raiseHighestGroupIdSeen(node.highestGroupIdSeen());
     lastLineNanos = System.nanoTime();
-    resumed = sameBoot && cursor.isPresent();
+    if (!sameBoot) {
+      cursor = OptionalLong.empty(); // also for the next attempt, which finds the same boot
+    }
+    resumed = cursor.isPresent();
     arriving = resumed ? null : new HashMap<>();
     call =
         api.watch(

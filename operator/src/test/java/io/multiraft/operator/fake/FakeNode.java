@@ -39,6 +39,7 @@ public final class FakeNode {
   private long highestSeen;
   private long sequence;
   private boolean draining;
+  private boolean failsNextStream;
   private volatile boolean lowOnSpace;
   private volatile boolean refusesBackups;
   private volatile boolean refusesQuotas;
@@ -179,6 +180,13 @@ public final class FakeNode {
     synchronized (fleet) {
       watchers.forEach(watcher -> watcher.add(END));
       watchers.clear();
+    }
+  }
+
+  /** The next stream fails before its first line. */
+  public void failNextStream() {
+    synchronized (fleet) {
+      failsNextStream = true;
     }
   }
 
@@ -450,6 +458,11 @@ public final class FakeNode {
     fleet.count("WATCH");
     LinkedBlockingQueue<String> lines = new LinkedBlockingQueue<>();
     synchronized (fleet) {
+      if (failsNextStream) {
+        failsNextStream = false;
+        answer(exchange, problem(500, "internal-error", "as the test wants"));
+        return;
+      }
       boolean resumes = query.contains("since=");
       if (resumes && Long.parseLong(query.replaceAll(".*since=(\\d+).*", "$1")) != sequence) {
         answer(exchange, problem(410, "cursor-too-old", "ask again without"));

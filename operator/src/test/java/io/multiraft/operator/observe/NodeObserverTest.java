@@ -149,6 +149,21 @@ class NodeObserverTest {
     assertThat(view.identity().orElseThrow().bootNumber()).isEqualTo(2);
   }
 
+  /** Each boot counts its changes from the start. */
+  @Test
+  void doesNotResumeWithTheCursorOfAnEarlierBoot() throws Exception {
+    node.plant(7, "u7", "default", "seven", "Delete");
+    NodeView view = follow();
+    soon().until(view::isSynced);
+    node.stop();
+    soon().until(() -> !view.isSynced());
+    node.damageCreation(7);
+    node.failNextStream();
+    fleet.start(0);
+    soon().until(view::isSynced);
+    assertThat(view.group(7).orElseThrow().state()).isEqualTo("FAILED");
+  }
+
   @Test
   void aNodeThatWasNeverFollowedIsTriedAgainSoonHoweverLongItTakesToStart() throws Exception {
     node.stop();
