@@ -341,10 +341,10 @@ class RaftLauncherTest {
   }
 
   /** As the admin API does. */
-  private void createOtherGroupOnFirstNode() throws Exception {
+  private CompletableFuture<?> createOtherGroupOnFirstNode() {
     RaftLauncher first = nodes.get(1);
     List<ServerConfig> alone = List.of(nodes.members().get(0).on(first.self()).toServerConfig());
-    get(first.groups().add(List.of(GroupSpec.bootstrap(1, "other", "other", "default", alone))));
+    return first.groups().add(List.of(GroupSpec.bootstrap(1, "other", "other", "default", alone)));
   }
 
   @Test
@@ -359,7 +359,7 @@ class RaftLauncherTest {
       added = addOnFirstNode(storage);
       second.accept().close(); // it asks the other nodes once its storage is open
     }
-    createOtherGroupOnFirstNode();
+    get(createOtherGroupOnFirstNode());
     nodes.start(2);
     assertRefused(added, Refusal.OTHER_UID);
     assertThat(append(1, 1, "a")).isEqualTo("1");
@@ -374,7 +374,7 @@ class RaftLauncherTest {
     CompletableFuture<Void> mayOpen = new CompletableFuture<>();
     MemoryStorage storage = new MemoryStorage(mayOpen);
     CompletableFuture<RaftServer> added = addOnFirstNode(storage);
-    createOtherGroupOnFirstNode();
+    get(createOtherGroupOnFirstNode());
     mayOpen.complete(null);
     assertRefused(added, Refusal.OTHER_STORAGE);
     assertThat(storage.closed).isDone();
@@ -565,6 +565,21 @@ class RaftLauncherTest {
     get(first.removeGroup(1));
     get(added);
     assertThat(first.getServer(1)).isEmpty();
+  }
+
+  @Test
+  void removesGroupThatTheAdminApiIsCreating() throws Exception {
+    start(config -> config.withStateMachines(id -> new CounterMachine()));
+    RaftLauncher first = nodes.get(1);
+    CompletableFuture<Void> mayStart = new CompletableFuture<>();
+    first.groups().eventLoops().get(0).execute(mayStart::join); // new groups start on this loop
+    CompletableFuture<?> created = createOtherGroupOnFirstNode();
+    CompletableFuture<Void> removed = first.removeGroup(1);
+    mayStart.complete(null);
+    get(created);
+    get(removed);
+    assertThat(first.getServer(1)).isEmpty();
+    assertThat(first.groups().isRemoved(1)).isTrue();
   }
 
   @Test
