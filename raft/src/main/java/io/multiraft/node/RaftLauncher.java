@@ -335,23 +335,28 @@ public final class RaftLauncher implements AutoCloseable {
 
   private CompletableFuture<Void> removeNow(int groupId) {
     GroupManager groups = node.groups();
-    Optional<String> uid =
-        groups
-            .waiting(groupId)
-            .map(GroupSpec::uid)
-            .or(() -> groups.status(groupId).map(GroupStatus::uid));
+    Optional<String> uid = uidOf(groupId);
     if (uid.isEmpty()) {
       return groups
           .awaitChange(groupId) // an earlier removal, or a creation, may not be durable yet
           .thenCompose(
               over ->
-                  groups.status(groupId).isPresent()
+                  uidOf(groupId).isPresent()
                       ? removeNow(groupId)
                       : CompletableFuture.completedFuture(null));
     }
     return groups
         .remove(groupId, uid.get(), OptionalInt.empty())
         .thenRun(() -> factories.unregister(groupId));
+  }
+
+  /** Empty unless this node has the group, running or not. */
+  private Optional<String> uidOf(int groupId) {
+    GroupManager groups = node.groups();
+    return groups
+        .waiting(groupId)
+        .map(GroupSpec::uid)
+        .or(() -> groups.status(groupId).map(GroupStatus::uid));
   }
 
   /**

@@ -567,16 +567,26 @@ class RaftLauncherTest {
     assertThat(first.getServer(1)).isEmpty();
   }
 
-  @Test
-  void removesGroupThatTheAdminApiIsCreating() throws Exception {
-    start(config -> config.withStateMachines(id -> new CounterMachine()));
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void removesGroupThatTheAdminApiIsCreating(boolean factoryThrows) throws Exception {
+    start(
+        config ->
+            config.withStateMachines(
+                id -> {
+                  if (factoryThrows) {
+                    throw new IllegalStateException("asked to throw");
+                  }
+                  return new CounterMachine();
+                }));
     RaftLauncher first = nodes.get(1);
     CompletableFuture<Void> mayStart = new CompletableFuture<>();
     first.groups().eventLoops().get(0).execute(mayStart::join); // new groups start on this loop
     CompletableFuture<?> created = createOtherGroupOnFirstNode();
     CompletableFuture<Void> removed = first.removeGroup(1);
     mayStart.complete(null);
-    get(created);
+    boolean failed = get(created.handle((result, failure) -> failure != null));
+    assertThat(failed).isEqualTo(factoryThrows);
     get(removed);
     assertThat(first.getServer(1)).isEmpty();
     assertThat(first.groups().isRemoved(1)).isTrue();
