@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.Channel;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,8 +57,16 @@ public final class PortMetrics {
   public void refused(String reason, Channel channel, String detail) {
     countClosed(reason);
     if (mayLog()) {
-      LOG.warn("Closing connection from {}: {} {}", channel.remoteAddress(), reason, detail);
+      LOG.warn("Closing connection from {}: {} {}", source(channel), reason, detail);
     }
+  }
+
+  /** Behind a proxy, the socket's address does not tell clients apart. */
+  private static String source(Channel channel) {
+    InetSocketAddress client = channel.attr(ConnectionAttributes.CLIENT_ADDRESS).get();
+    return client == null
+        ? String.valueOf(channel.remoteAddress())
+        : NetUtil.toSocketAddressString(client) + " via " + channel.remoteAddress();
   }
 
   void countClosed(String reason) {

@@ -19,6 +19,8 @@ final class ProtocolDetector extends ByteToMessageDecoder {
     0x0d, 0x0a, 0x0d, 0x0a, 0x00, 0x0d, 0x0a, 0x51, 0x55, 0x49, 0x54, 0x0a
   };
 
+  private static final byte[] PROXY_V1 = ascii("PROXY ");
+
   /** A handshake record of any version since SSL 3. */
   private static final byte[] TLS_RECORD = {0x16, 0x03};
 
@@ -59,6 +61,10 @@ final class ProtocolDetector extends ByteToMessageDecoder {
       expectTls(context, in);
     } else if (startsWith(in, PROXY_SIGNATURE)) {
       expectProxyHeader(context, in);
+    } else if (startsWith(in, PROXY_V1)) {
+      in.skipBytes(in.readableBytes());
+      detection.refuse(
+          "unknown-protocol", "PROXY protocol v1; the proxy must send v2 or no header");
     } else if (!mayBecomeKnown(in)) {
       refuse(in, "unknown-protocol");
     }
