@@ -36,6 +36,9 @@ public final class GroupRouter implements ServerInterceptor {
           + " group id), with an authority (host name) <group>.<namespace>, or through a forwarded"
           + " port that belongs to one group";
 
+  private static final String BOUND =
+      "the client certificate or the authority in a PROXY header binds this connection to it";
+
   private static final String NO_GROUP =
       "this request names no group: connect to a host name <group>.<namespace> in place of an IP"
           + " address, send the metadata key multiraft-group, or start the node with"
@@ -269,7 +272,7 @@ public final class GroupRouter implements ServerInterceptor {
     if (metadata.isPresent() && !isSame(here, bound, metadata.get())) {
       throw permissionDenied(bound, metadata.get());
     }
-    GroupEndpoint group = here.orElseThrow(() -> notFound(bound));
+    GroupEndpoint group = here.orElseThrow(() -> notFound(bound, BOUND));
     // host names that match no group, such as localhost, are ignored
     Optional<GroupEndpoint> byAuthority =
         authority.flatMap(text -> GroupName.ofAuthority(text)).flatMap(this::find);
@@ -309,16 +312,20 @@ public final class GroupRouter implements ServerInterceptor {
     return resolver.byName(name.namespace().orElse(clusterNamespace), name.name());
   }
 
+  private StatusException notFound(String text) {
+    return notFound(text, WAYS);
+  }
+
   /**
    * UNAVAILABLE if the group was on this node, so that clients retry elsewhere; otherwise
    * NOT_FOUND.
    */
-  private StatusException notFound(String text) {
+  private StatusException notFound(String text, String advice) {
     Status status =
         servedGroups.contains(text)
             ? GrpcStatus.STOPPED
             : Status.NOT_FOUND.withDescription(
-                "this node has no group " + quoted(text) + ": " + WAYS);
+                "this node has no group " + quoted(text) + ": " + advice);
     Optional<String> group =
         GroupName.parseGroupId(text).isPresent() ? Optional.of(text) : qualified(text);
     return group.isPresent()

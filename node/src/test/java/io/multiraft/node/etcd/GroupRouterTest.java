@@ -148,6 +148,17 @@ class GroupRouterTest {
         .hasMessageContaining("NOT_FOUND");
   }
 
+  /** Metadata and host names would not help. */
+  @Test
+  void saysWhatBindsAConnectionToAMissingGroup() {
+    assertThatThrownBy(
+            () ->
+                chooser.selectGroup(
+                    Optional.of("a.example.org"), Optional.empty(), Optional.empty()))
+        .hasMessageContaining("PROXY header")
+        .hasMessageNotContaining("multiraft-group");
+  }
+
   private void choose(String metadata) throws StatusException {
     chooser.selectGroup(Optional.empty(), Optional.of(metadata), Optional.empty());
   }
