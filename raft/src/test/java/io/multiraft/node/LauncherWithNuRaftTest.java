@@ -21,6 +21,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,8 +54,12 @@ class LauncherWithNuRaftTest {
     runTogether(options, config, GroupOptions.of(RaftLauncher.SINGLE_GROUP), ours -> {});
   }
 
-  /** First follows the NuRaft server, then leads it. */
-  private void runTogether(Options options, LauncherConfig config, GroupOptions group, Step last)
+  private interface Following {
+    void run(NuRaftServer old, RaftServer ours) throws Exception;
+  }
+
+  /** Joins the NuRaft server, which leads. */
+  private void follow(Options options, LauncherConfig config, GroupOptions group, Following then)
       throws Exception {
     try (NuRaftServer old = NuRaftServer.start(1, 0, options.timers(1_000, 2_000, 100));
         RaftLauncher launcher =
@@ -64,21 +69,50 @@ class LauncherWithNuRaftTest {
       until("the NuRaft server leads itself", () -> old.state().leads());
       assertThat(old.addServer(ServerConfig.of(2, "127.0.0.1:" + port)).get()).isZero();
       until("ours is in", () -> ours.status().members().size() == 2);
-      assertThat(old.append("a".getBytes(UTF_8)).get(60, TimeUnit.SECONDS).isDone()).isTrue();
-      await("ours leads")
-          .atMost(PATIENCE)
-          .pollDelay(Duration.ZERO)
-          .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                ours.transferLeadership(OptionalInt.of(2));
-                return ours.status().role() == Role.LEADER;
-              });
-      byte[] count = ours.append("b".getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
-      assertThat(new String(count, UTF_8)).isEqualTo("2");
-      until("the NuRaft server has it", () -> old.state().count() == 2);
-      last.run(ours);
+      then.run(old, ours);
     }
+  }
+
+  /** First follows the NuRaft server, then leads it. */
+  private void runTogether(Options options, LauncherConfig config, GroupOptions group, Step last)
+      throws Exception {
+    follow(
+        options,
+        config,
+        group,
+        (old, ours) -> {
+          assertThat(old.append("a".getBytes(UTF_8)).get(60, TimeUnit.SECONDS).isDone()).isTrue();
+          await("ours leads")
+              .atMost(PATIENCE)
+              .pollDelay(Duration.ZERO)
+              .pollInterval(Duration.ofSeconds(1))
+              .until(
+                  () -> {
+                    ours.transferLeadership(OptionalInt.of(2));
+                    return ours.status().role() == Role.LEADER;
+                  });
+          byte[] count = ours.append("b".getBytes(UTF_8)).get(60, TimeUnit.SECONDS);
+          assertThat(new String(count, UTF_8)).isEqualTo("2");
+          until("the NuRaft server has it", () -> old.state().count() == 2);
+          last.run(ours);
+        });
+  }
+
+  @Test
+  void batchReachesNuRaftLeaderInOrder() throws Exception {
+    List<String> commands = IntStream.range(0, 50).mapToObj(Integer::toString).toList();
+    follow(
+        new Options(),
+        LauncherConfig.of(node().requestTimeoutMillis(60_000).build()),
+        GroupOptions.of(RaftLauncher.SINGLE_GROUP),
+        (old, ours) -> {
+          ours.appendBatch(commands.stream().map(text -> text.getBytes(UTF_8)).toList())
+              .get(60, TimeUnit.SECONDS);
+          assertThat(
+                  ours.read(machine -> ((CounterMachine) machine).commands())
+                      .get(60, TimeUnit.SECONDS))
+              .isEqualTo(commands);
+        });
   }
 
   /**

@@ -32,14 +32,18 @@ public final class NuRaftForwarding implements AutoCloseable {
   /** Sends a command on the connection with the fewest pending ones. */
   public void send(
       NuRaftLink link, ServerConfig leader, RequestFrame command, PeerResponse response) {
-    AtomicIntegerArray waiting =
-        waitingByEndpoint.computeIfAbsent(
-            leader.endpoint(), endpoint -> new AtomicIntegerArray(MAX_CONNECTIONS_PER_LEADER));
-    int lane = 0;
-    for (int i = 1; i < MAX_CONNECTIONS_PER_LEADER && waiting.get(lane) > 0; i++) {
-      lane = waiting.get(i) < waiting.get(lane) ? i : lane;
-    }
-    int chosen = lane;
+    sendInOrder(leastBusy(waitingFor(leader)), link, leader, command, response);
+  }
+
+  /** Sends a command behind the others with the same number, which is not negative. */
+  public void sendInOrder(
+      int number,
+      NuRaftLink link,
+      ServerConfig leader,
+      RequestFrame command,
+      PeerResponse response) {
+    AtomicIntegerArray waiting = waitingFor(leader);
+    int chosen = number % MAX_CONNECTIONS_PER_LEADER;
     waiting.incrementAndGet(chosen);
     link.send(
         lanes.get(chosen),
@@ -67,6 +71,19 @@ public final class NuRaftForwarding implements AutoCloseable {
             response.onFailure(surelyNotSent);
           }
         });
+  }
+
+  private AtomicIntegerArray waitingFor(ServerConfig leader) {
+    return waitingByEndpoint.computeIfAbsent(
+        leader.endpoint(), endpoint -> new AtomicIntegerArray(MAX_CONNECTIONS_PER_LEADER));
+  }
+
+  private static int leastBusy(AtomicIntegerArray waiting) {
+    int lane = 0;
+    for (int i = 1; i < MAX_CONNECTIONS_PER_LEADER && waiting.get(lane) > 0; i++) {
+      lane = waiting.get(i) < waiting.get(lane) ? i : lane;
+    }
+    return lane;
   }
 
   @Override

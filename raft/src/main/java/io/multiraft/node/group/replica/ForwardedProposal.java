@@ -52,7 +52,9 @@ final class ForwardedProposal implements PeerResponse {
             MessageType.CLIENT_REQUEST, 0, 0, 0, 0, 0, 0, List.of(proposal.entry()));
     boolean old = NodeRef.fromAux(leader.aux()).isEmpty();
     ForwardedProposal outcome = new ForwardedProposal(group, listener, proposal, old);
-    if (old) {
+    if (old && proposal.batchNumber >= 0) {
+      nuRaftForwarding.sendInOrder(proposal.batchNumber, link, leader, request, outcome);
+    } else if (old) {
       nuRaftForwarding.send(link, leader, request, outcome);
     } else {
       link.send(peers, leader, request, outcome);

@@ -62,6 +62,9 @@ final class PendingProposal {
   /** Whether it is never held back. Set before it is queued. */
   boolean isUrgent;
 
+  /** The same for commands that must stay in order, else negative. Set before it is queued. */
+  int batchNumber = -1;
+
   /**
    * @param entry the command, not yet appended
    * @param forwardable whether a follower may forward it to the leader; false if it was already

@@ -59,6 +59,8 @@ final class Proposer implements ForwardedProposal.Listener {
   /** Whether commands were put aside because no leader could take them. */
   private boolean awaitsLeader;
 
+  private int batches;
+
   Proposer(
       ReplicaHandle group,
       RaftCore core,
@@ -99,7 +101,7 @@ final class Proposer implements ForwardedProposal.Listener {
       Optional.ofNullable(admit(command, deadlineNanos, result)).ifPresent(admitted::add);
     }
     executor.call(
-        () -> admitted.forEach(this::enqueue),
+        () -> enqueueBatch(admitted),
         stopped -> admitted.forEach(proposal -> proposal.fail(stopped)));
     return results;
   }
@@ -182,6 +184,14 @@ final class Proposer implements ForwardedProposal.Listener {
   private void enqueue(PendingProposal proposal) {
     queue.enqueue(proposal);
     executor.gathered();
+  }
+
+  private void enqueueBatch(List<PendingProposal> batch) {
+    int number = batches++ & Integer.MAX_VALUE;
+    for (PendingProposal proposal : batch) {
+      proposal.batchNumber = number;
+      enqueue(proposal);
+    }
   }
 
   /**
