@@ -144,6 +144,11 @@ public final class EtcdPort implements AutoCloseable {
     }
   }
 
+  /** Closes the sockets without waiting for running calls, like a process that is killed. */
+  public void breakConnections() {
+    accepted.forEach(connection -> connection.pipeline().firstContext().close());
+  }
+
   public int port() {
     return ((InetSocketAddress) listener.localAddress()).getPort();
   }

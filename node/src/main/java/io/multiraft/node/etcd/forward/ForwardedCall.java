@@ -258,6 +258,10 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     return client.getMethodDescriptor().getType().serverSendsOneMessage();
   }
 
+  private boolean mayWrite() {
+    return hasOneResponse() && client.getMethodDescriptor() != KVGrpc.getRangeMethod();
+  }
+
   /** Counts a response before it waits for a worker; ends the call if there is no room for it. */
   private synchronized boolean reserve(int bytes) {
     if (!ended && hasOneResponse() && !unread.reserveWrite(bytes)) {
@@ -325,6 +329,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     public void onClose(Status status, Metadata trailers) {
       boolean retry;
       boolean closes;
+      boolean mayHaveWritten;
       synchronized (ForwardedCall.this) {
         // frequent, and looks like a lost or failed connection; probes find nodes that are silent
         boolean endedByClient = ended || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
@@ -339,6 +344,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
         }
         retry = notExecuted && !endedByClient && replayMessages != null && attempts < MAX_ATTEMPTS;
         closes = !retry && !ended;
+        mayHaveWritten = !notExecuted && isConnectionLost(status) && mayWrite();
         if (retry) {
           node = null;
         } else {
@@ -351,7 +357,8 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       if (retry) {
         locateNode();
       } else if (closes) {
-        client.close(forClient(status), new Metadata()); // may encode the response, as above
+        Status told = mayHaveWritten ? GrpcStatus.TIMED_OUT : forClient(status);
+        client.close(told, new Metadata()); // may encode the response, as above
       }
     }
   }

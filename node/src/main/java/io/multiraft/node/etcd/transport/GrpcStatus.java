@@ -29,6 +29,10 @@ public final class GrpcStatus {
   public static final Status STOPPED =
       Status.UNAVAILABLE.withDescription("etcdserver: server stopped");
 
+  /** A write may or may not have been applied. */
+  public static final Status TIMED_OUT =
+      Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
+
   private GrpcStatus() {}
 
   public static StatusRuntimeException of(Throwable failure) {
@@ -47,9 +51,7 @@ public final class GrpcStatus {
     } else if (cause instanceof RaftException raft) {
       return of(raft).withCause(raft).asRuntimeException();
     } else if (cause instanceof TimeoutException) {
-      return Status.UNAVAILABLE
-          .withDescription("etcdserver: request timed out")
-          .asRuntimeException();
+      return TIMED_OUT.asRuntimeException();
     }
     return Status.INTERNAL
         .withDescription("internal error; see the log of the node")
@@ -67,7 +69,7 @@ public final class GrpcStatus {
           // not etcd's "database space exceeded", which means the quota of the group
           Status.RESOURCE_EXHAUSTED.withDescription(
               "etcdserver: the disk of the leader's node is nearly full, or that of this node");
-      case UNKNOWN_OUTCOME -> Status.UNAVAILABLE.withDescription("etcdserver: request timed out");
+      case UNKNOWN_OUTCOME -> TIMED_OUT;
       case STOPPED -> STOPPED;
     };
   }

@@ -417,6 +417,25 @@ class ForwardedCallTest {
     return locator.locate(GROUP).join();
   }
 
+  @Test
+  void writeWhoseConnectionIsLostHasUnknownOutcome() throws Exception {
+    InMemoryGroup group = new InMemoryGroup(7, "team-a");
+    group.silent = true;
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      find(locator);
+      ClientPut client = new ClientPut(links);
+      put(locator, client);
+      await().atMost(60, TimeUnit.SECONDS).until(() -> group.unanswered.size() == 1);
+
+      node.breakConnections();
+
+      assertThat(client.closed.get(1, TimeUnit.MINUTES).getDescription())
+          .isEqualTo("etcdserver: request timed out");
+    }
+  }
+
   /** With UNKNOWN, etcd's clients neither repeat a read nor resume a watch. */
   @Test
   void failedWriteToNodeIsUnavailable() {
