@@ -23,10 +23,12 @@ import org.h2.mvstore.MVStore;
 public final class StoredBalances implements OnDiskStateMachine {
   private static final int FORMAT = 1;
   private static final String LAST_INDEX = "last index";
+  private static final int MAX_UNSAVED_BYTES = 16 << 20;
 
   private MVStore store;
   private MVMap<String, Long> balances;
   private MVMap<String, Long> progress;
+  private boolean hasPartOfBatch;
 
   @Override
   public long open(Path directory) {
@@ -34,6 +36,7 @@ public final class StoredBalances implements OnDiskStateMachine {
         new MVStore.Builder()
             .fileName(directory.resolve("balances").toString())
             .autoCommitDisabled() // it might store half a batch
+            .autoCommitBufferSize(0) // also when many changes wait
             .open();
     balances = store.openMap("balances");
     progress = store.openMap("progress");
@@ -43,11 +46,20 @@ public final class StoredBalances implements OnDiskStateMachine {
   @Override
   public List<byte[]> apply(List<CommittedEntry> batch) {
     List<byte[]> results = new ArrayList<>(batch.size());
+    hasPartOfBatch = true;
     for (CommittedEntry entry : batch) {
       results.add(apply(new String(entry.payload(), UTF_8)).getBytes(UTF_8));
     }
     progress.put(LAST_INDEX, batch.get(batch.size() - 1).index());
+    hasPartOfBatch = false;
+    limitMemory();
     return results;
+  }
+
+  private void limitMemory() {
+    if (store.getUnsavedMemory() > MAX_UNSAVED_BYTES) {
+      store.commit();
+    }
   }
 
   private String apply(String command) {
@@ -109,11 +121,16 @@ public final class StoredBalances implements OnDiskStateMachine {
     }
     for (int left = data.readInt(); left > 0; left--) {
       balances.put(data.readUTF(), data.readLong());
+      limitMemory();
     }
   }
 
   @Override
   public void close() {
-    store.close();
+    if (hasPartOfBatch) { // apply has thrown
+      store.closeImmediately(); // stores nothing
+    } else {
+      store.close();
+    }
   }
 }

@@ -3,15 +3,23 @@ package io.multiraft.examples;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.SnapshotConfig;
 import io.multiraft.testing.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StoredBalancesTest {
   private static final int GROUP = 7;
@@ -51,6 +59,40 @@ class StoredBalancesTest {
       }
       deposit(cluster, 1);
       assertEquals(251, balance(cluster, 1));
+    }
+  }
+
+  /** The database would by itself store changes once they take about 20 MB. */
+  @Test
+  void storesNoPartOfALargeBatch(@TempDir Path running, @TempDir Path crashed) throws IOException {
+    String name = "x".repeat(10_000);
+    List<CommittedEntry> batch =
+        LongStream.rangeClosed(1, 2_000)
+            .mapToObj(index -> new CommittedEntry(index, 1, (name + index + " 1").getBytes(UTF_8)))
+            .toList();
+    try (StoredBalances before = new StoredBalances();
+        StoredBalances after = new StoredBalances()) {
+      before.open(running);
+      before.apply(batch);
+      Files.copy(running.resolve("balances"), crashed.resolve("balances"));
+
+      long index = after.open(crashed);
+
+      assertEquals(index == 0 ? 0 : 1, after.balance(name + 1));
+    }
+  }
+
+  @Test
+  void storesNoPartOfABatchThatThrew(@TempDir Path directory) {
+    List<CommittedEntry> broken =
+        Arrays.asList(new CommittedEntry(1, 1, "alice 1".getBytes(UTF_8)), null);
+    try (StoredBalances before = new StoredBalances()) {
+      before.open(directory);
+      assertThrows(NullPointerException.class, () -> before.apply(broken));
+    }
+    try (StoredBalances after = new StoredBalances()) {
+      assertEquals(0, after.open(directory));
+      assertEquals(0, after.balance("alice"));
     }
   }
 
