@@ -21,8 +21,9 @@ import java.util.List;
  */
 public interface OnDiskStateMachine extends StateMachine {
   /**
-   * Opens the state, or creates an empty one. Only {@link #isWatched}, {@link #acceptsRaftClients}
-   * and {@link UrgentCommands#isUrgent} may be called before this returns, or after {@link #close}.
+   * Opens the state, or creates an empty one. Only {@link #isWatched}, {@link #acceptsRaftClients},
+   * {@link UrgentCommands#isUrgent}, {@link DescribedState#describe} and the methods of {@link
+   * ObjectSnapshots} may be called before this returns, or after {@link #close}.
    *
    * @param directory belongs to this state machine alone, and is deleted with the member. Empty for
    *     a new state

@@ -1,6 +1,7 @@
 package io.multiraft.node.group.apply;
 
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.DescribedState;
 import io.multiraft.node.RaftException;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.loop.FatalErrors;
@@ -10,6 +11,7 @@ import io.multiraft.node.raft.core.LogRead;
 import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.RaftLog;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -149,6 +151,13 @@ public final class Applier {
     return current.read(query);
   }
 
+  /** Status fields that the state machine reports about itself; none before it is open. */
+  public Map<String, Object> standing() {
+    return current.machine() instanceof DescribedState machine && !(isOnDisk && isRecovering())
+        ? machine.standing()
+        : Map.of();
+  }
+
   /** The position of the state machine. */
   AppliedPosition applied() {
     return applied.position();
@@ -161,9 +170,12 @@ public final class Applier {
 
   /** Whether a new command would wait for a restore, or for many entries before it. */
   public boolean isBehind() {
-    return recovery.snapshot().isPresent()
-        || recovery.mustOpen()
-        || commitIndex - applied.index() > MAX_BACKLOG_ENTRIES;
+    return isRecovering() || commitIndex - applied.index() > MAX_BACKLOG_ENTRIES;
+  }
+
+  /** Whether the state machine has yet to be opened or restored. */
+  private boolean isRecovering() {
+    return recovery.snapshot().isPresent() || recovery.mustOpen();
   }
 
   /** How many commands it applies in this time, at its recent speed. Any thread. */
@@ -180,7 +192,7 @@ public final class Applier {
   /** Serves reads once this index is applied; only the first call has an effect. */
   public void readableFrom(long index) {
     current.readableFrom(index);
-    if (!recovery.mustOpen()) {
+    if (!isRecovering()) { // the position may still be that of the previous state machine
       current.reached(applied.index());
     }
   }

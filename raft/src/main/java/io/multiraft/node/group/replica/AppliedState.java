@@ -1,7 +1,6 @@
 package io.multiraft.node.group.replica;
 
 import io.multiraft.node.CommittedEntry;
-import io.multiraft.node.DescribedState;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.group.apply.AppliedPosition;
 import io.multiraft.node.group.apply.Applier;
@@ -107,7 +106,7 @@ final class AppliedState implements Applier.Outcome {
 
   /** Status fields that the state machine reports about itself. */
   Map<String, Object> stateMachineStatus() {
-    return applier.machine() instanceof DescribedState machine ? machine.standing() : Map.of();
+    return applier.standing();
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.node.CommittedEntry;
+import io.multiraft.node.DescribedState;
 import io.multiraft.node.OnDiskStateMachine;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.faults.SimulatedFiles;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,17 @@ class ApplierOnDiskTest {
     assertThat(applier.isBehind()).isFalse();
   }
 
+  /** It might throw, which would stop the member. */
+  @Test
+  void isNotAskedForItsStandingBeforeItIsOpen() {
+    assertThat(applier.standing()).isEmpty();
+    commit(applier, "a");
+    assertThat(applier.standing()).containsEntry("stored", "a");
+    hasDamagedSnapshot = true;
+    applier.restore();
+    assertThat(applier.standing()).isEmpty();
+  }
+
   /** Starting or removing many groups would else hold up all others. */
   @Test
   void isOpenedAndClosedBySeparateThreads() {
@@ -172,6 +185,19 @@ class ApplierOnDiskTest {
     settle();
     assertThat(events).containsExactly("open 3", "restored 3");
     assertThat(next.restoredMachine()).isNotNull();
+  }
+
+  /** A leader may send its snapshot before its first append request. */
+  @Test
+  void refusesReadsDuringRestoreWhenLeaderReportsItsCommitIndex() {
+    applier.readableFrom(0);
+    commit(applier, "a");
+    hasDamagedSnapshot = true;
+    applier.restore();
+
+    applier.readableFrom(2);
+
+    assertThatThrownBy(applier::restoredMachine).hasMessageContaining("is being restored");
   }
 
   private final class Outcome implements Applier.Outcome {
@@ -239,7 +265,17 @@ class ApplierOnDiskTest {
     }
   }
 
-  private final class Machine implements OnDiskStateMachine {
+  private final class Machine implements OnDiskStateMachine, DescribedState {
+    @Override
+    public Map<String, Object> describe(long appliedIndex) {
+      return standing();
+    }
+
+    @Override
+    public Map<String, Object> standing() {
+      return Map.of("stored", stored.toString());
+    }
+
     @Override
     public long open(Path ignored) {
       events.add("open " + storedIndex);
