@@ -28,7 +28,7 @@ public interface LogStorage extends AutoCloseable {
    * The contents of a storage.
    *
    * @param state the state of the last batch
-   * @param firstIndex index of the first entry
+   * @param firstIndex index of the first entry; ignored if there is none
    * @param entries the entries from there on, without gaps
    */
   record Contents(byte[] state, long firstIndex, List<byte[]> entries) {

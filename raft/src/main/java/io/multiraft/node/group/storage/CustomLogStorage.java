@@ -78,7 +78,7 @@ public final class CustomLogStorage implements MemberLog {
     firstIndex = state.firstIndex();
     previousTerm = state.previousTerm();
     snapshot = state.snapshot().orElse(null);
-    long skipped = firstIndex - contents.firstIndex();
+    long skipped = contents.entries().isEmpty() ? 0 : firstIndex - contents.firstIndex();
     if (skipped < 0 || skipped > contents.entries().size()) {
       throw new IOException(
           "storage has entries %d to %d, but the log starts at %d"

@@ -158,6 +158,21 @@ class CustomLogStorageTest {
     assertThat(again.entries(3, 4, 100, 10)).containsExactly(entry(2, 3), entry(3, 5));
   }
 
+  /** A table of entries has no first index while it is empty. */
+  @Test
+  void ignoresFirstIndexOfStorageWithoutEntries() throws Exception {
+    Stored stored = new Stored();
+    CustomLogStorage log = CustomLogStorage.open(stored, 7, "uid", false);
+    log.reset(new SnapshotMeta(20, 1, ClusterConfig.initial(List.of())));
+    makeDurable(log);
+    stored.contents = new LogStorage.Contents(stored.contents.state(), 0, List.of());
+
+    CustomLogStorage again = CustomLogStorage.open(stored, 7, "uid", true);
+
+    assertThat(again.firstIndex()).isEqualTo(21);
+    assertThat(again.lastIndex()).isEqualTo(20);
+  }
+
   @Test
   void refusesDamagedOrForeignStorage() throws Exception {
     Stored stored = new Stored();
