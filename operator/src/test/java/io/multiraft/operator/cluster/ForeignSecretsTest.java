@@ -47,7 +47,7 @@ class ForeignSecretsTest {
       assertThatThrownBy(() -> certificates.ensure(Settings.of("{}")))
           .isInstanceOf(ObjectApplier.NameTakenException.class)
           .hasMessage("Secret demo-ca");
-      assertThat(api.asked()).hasSize(1);
+      assertThat(api.asked()).allMatch(call -> call.startsWith("GET "));
     }
   }
 

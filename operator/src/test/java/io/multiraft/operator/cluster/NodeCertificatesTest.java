@@ -16,6 +16,8 @@ import io.multiraft.operator.status.EventRecorder;
 import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.tls.Authority;
 import io.multiraft.operator.tls.Credential;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +102,43 @@ class NodeCertificatesTest {
       assertThat(
               certificates(api).ensure(Settings.of("tls: {mode: Secret, secretName: demo-admin}")))
           .isEmpty();
+    }
+  }
+
+  @Test
+  void operatorThatStartsReachesTheNodesAlthoughTheAuthorityIsDamaged() throws Exception {
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      SecretStore secrets = new SecretStore(api.client());
+      certificates(api).ensure(Settings.of("{}"));
+      secrets.put(secrets.read("default", "demo-ca").orElseThrow(), "authority-0.key", "damaged");
+
+      ClusterCertificates restarted = certificates(api);
+      Optional<Finding> problem = restarted.ensure(Settings.of("{}"));
+      assertThat(problem.orElseThrow().message()).contains("demo-ca");
+      assertThat(restarted.access(DEMO).orElseThrow().context()).isPresent();
+
+      secrets.put(secrets.read("default", "demo-admin").orElseThrow(), "tls.key", "damaged");
+      assertThat(certificates(api).ensure(Settings.of("{}"))).isEqualTo(problem);
+    }
+  }
+
+  @Test
+  void reportsAnAuthorityWhoseKeyItCannotSignWith() throws Exception {
+    Path keys = Path.of("..", "client", "src", "test", "resources", "keys");
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      SecretStore secrets = new SecretStore(api.client());
+      certificates(api).ensure(Settings.of("{}"));
+      secrets.put(
+          secrets.read("default", "demo-ca").orElseThrow(),
+          "authority-0.crt",
+          Files.readString(keys.resolve("rsa-certificate.pem")));
+      secrets.put(
+          secrets.read("default", "demo-ca").orElseThrow(),
+          "authority-0.key",
+          Files.readString(keys.resolve("rsa-pkcs8.pem")));
+
+      assertThat(certificates(api).ensure(Settings.of("{}")).orElseThrow().message())
+          .contains("demo-ca", "RSA");
     }
   }
 

@@ -106,6 +106,11 @@ final class CertificateIssuer {
     isNew |= before.isEmpty() && last.isEmpty();
     Authorities found = before.isEmpty() ? Authorities.create(now) : read(name, before.get());
     Authorities authorities = found.renewed(now);
+    String algorithm = authorities.signer(now).credential().key().getAlgorithm();
+    if (!algorithm.equals("EC")) {
+      throw new UnusableSecretException(
+          name, "the authority has an " + algorithm + " key, and the operator needs an EC key");
+    }
     Map<String, String> entries = new TreeMap<>(Map.of(AUTHORITIES, authorities.bundle()));
     for (int i = 0; i < authorities.all().size(); i++) {
       put(entries, AUTHORITY_PREFIX + i, authorities.all().get(i).credential());

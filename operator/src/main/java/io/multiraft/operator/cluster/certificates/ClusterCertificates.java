@@ -315,11 +315,11 @@ public final class ClusterCertificates {
 
   private void issue(ClusterSettings settings, Known known, Instant now)
       throws UnusableSecretException {
-    Authorities authorities =
-        known.issuer.authorities(settings, Optional.ofNullable(known.authorities), now);
+    Authorities authorities;
     try {
+      authorities = known.issuer.authorities(settings, Optional.ofNullable(known.authorities), now);
       known.issuer.issueForNodes(settings, authorities);
-    } catch (RuntimeException refused) {
+    } catch (UnusableSecretException | RuntimeException refused) {
       if (known.used.isEmpty()) { // just started; the nodes still trust its last certificate
         useLast(settings, known);
       }
@@ -337,14 +337,20 @@ public final class ClusterCertificates {
     }
   }
 
-  private void useLast(ClusterSettings settings, Known known) throws UnusableSecretException {
+  private void useLast(ClusterSettings settings, Known known) {
     String name = settings.adminSecretName();
     Optional<Secret> last =
         secrets
             .read(settings.namespace(), name)
             .filter(one -> SecretStore.isOurs(one, settings.metadata(name)));
-    if (last.isPresent()) {
+    if (last.isEmpty()) {
+      return;
+    }
+    try {
       use(settings, known, name, key -> SecretStore.text(last.get(), key));
+    } catch (UnusableSecretException e) {
+      // It is written again once the caller's problem is solved, so that is the one to report.
+      log.debug("{}: cannot use Secret {}: {}", key(settings), name, e.getMessage());
     }
   }
 
