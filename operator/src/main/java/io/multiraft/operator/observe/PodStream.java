@@ -116,6 +116,12 @@ final class PodStream {
     if (mine != attempt) {
       return;
     }
+    if (!view.podName().equals(node.name())) {
+      // A pod that no longer runs keeps its address in its status, and another pod may get it.
+      broken(
+          mine, new AdminException.Passing(node.name() + " answers at its address", null, false));
+      return;
+    }
     NodeView.Identity before = view.identity().orElse(null);
     boolean sameBoot =
         before != null
@@ -184,9 +190,6 @@ final class PodStream {
       throw new IllegalStateException("the node restarted during the request");
     }
     view.raiseHighestGroupIdSeen(start.highestGroupIdSeen());
-    if (resumed) {
-      becameSynced();
-    }
   }
 
   private void changed(WatchLine.Changed line) {
@@ -215,12 +218,12 @@ final class PodStream {
     }
   }
 
+  /** The list has come, or the changes that a resumed stream has missed. */
   private void complete(long sequence) {
-    if (arriving == null) {
-      return;
+    if (arriving != null) {
+      view.replaceGroups(arriving);
+      arriving = null;
     }
-    view.replaceGroups(arriving);
-    arriving = null;
     cursor = OptionalLong.of(sequence);
     becameSynced();
   }

@@ -234,8 +234,10 @@ public final class FakeNode {
     lowOnSpace = true;
   }
 
-  boolean isDraining() {
-    return draining;
+  public boolean isDraining() {
+    synchronized (fleet) {
+      return draining;
+    }
   }
 
   private Answer drain(boolean now) {
@@ -479,8 +481,8 @@ public final class FakeNode {
                     lines.add(
                         "{\"type\":\"group\",\"sequence\":%d,\"group\":%s}"
                             .formatted(sequence, group)));
-        lines.add("{\"type\":\"synced\",\"sequence\":" + sequence + "}");
       }
+      lines.add("{\"type\":\"synced\",\"sequence\":" + sequence + "}");
       watchers.add(lines);
     }
     exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson");
