@@ -3,12 +3,19 @@ package io.multiraft.operator.it;
 import static io.multiraft.operator.it.World.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.Condition;
 import io.multiraft.crds.Disruption;
 import io.multiraft.crds.RaftCluster;
+import io.multiraft.crds.RaftClusterStatus;
+import io.multiraft.operator.fake.FakeNode;
+import io.multiraft.operator.kubernetes.Names;
+import io.multiraft.operator.status.StatusWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +148,43 @@ class RolloutIT {
       soon().until(() -> world.playPods() && isSettled(world));
       assertThat(changed(world, uids)).isEqualTo(2);
     }
+  }
+
+  @Test
+  void aNodeDoesNotStayDrainedWhileItsReplacementIsHeldUp() throws Exception {
+    try (World world = new World()) {
+      start(world);
+      Map<Integer, String> uids = uids(world);
+      int id = world.group("team-a").getStatus().groupId();
+      String leader = world.group("team-a").getStatus().leader();
+      int ordinal = Names.ordinal("demo", leader);
+      FakeNode drained = world.fleet().node(ordinal);
+      FakeNode other = world.fleet().node((ordinal + 1) % 3);
+      world.fleet().refuseToMoveLeaders(true);
+      world.changeImage("example.org/multiraft-node:2");
+      soon().until(() -> world.playPods() && drained.isDraining());
+
+      world.stopOperator();
+      other.lag(id, true);
+      backdateDisruption(world);
+      world.startOperator();
+      soon().until(() -> !drained.isDraining() && world.cluster().getStatus().disruption() == null);
+      assertThat(changed(world, uids)).isEqualTo(2);
+
+      world.fleet().refuseToMoveLeaders(false);
+      other.lag(id, false);
+      soon().until(() -> world.playPods() && isRolledOut(world, uids));
+    }
+  }
+
+  /** In the operator's name, which could not remove a field of another manager. */
+  private static void backdateDisruption(World world) {
+    RaftCluster cluster = world.cluster();
+    cluster.getMetadata().setResourceVersion(null); // the stopped operator's last write may be late
+    ObjectNode status = new ObjectMapper().valueToTree(cluster.getStatus());
+    status.withObjectProperty("disruption").put("since", "2020-01-01T00:00:00Z");
+    new StatusWriter<RaftClusterStatus, RaftCluster>(world.client(), RaftCluster::new)
+        .write(cluster, Serialization.unmarshal(status.toString(), RaftClusterStatus.class));
   }
 
   /** What happens when a manifest without an image is applied again after one with a mistake. */

@@ -217,14 +217,36 @@ final class RolloutPlanner {
     if (forbidden.isPresent()) {
       return forbidden.get();
     }
-    // Another operator may have written that, by a clock that is far from this one.
-    Duration since = Duration.between(Instant.parse(disruption.since()), now.now()).abs();
-    boolean mayWait = since.compareTo(LEADERS_MOVE_WITHIN) < 0;
+    boolean mayWait = !isOverdue(now, disruption);
     boolean leads = !now.quorums().ledBy(pod.name()).isEmpty();
     if (now.quorums().isPresent(pod.name()) && mayWait && (leads || !now.drained())) {
       return new Step.MoveLeaders(pod.name());
     }
     return new Step.Delete(pod.name(), pod.uid());
+  }
+
+  private static boolean isOverdue(Situation now, Disruption disruption) {
+    // Another operator may have written that, by a clock that is far from this one.
+    Duration since = Duration.between(Instant.parse(disruption.since()), now.now()).abs();
+    return since.compareTo(LEADERS_MOVE_WITHIN) >= 0;
+  }
+
+  /**
+   * Returns the step, or a release if the chosen pod should have gone by now and still has to wait.
+   * A drained node takes no new members, which may be just what the wait is for.
+   */
+  static Step releaseIfHeldUp(Situation now, Step step) {
+    if (!(step instanceof Step.Await) || now.disruption().isEmpty()) {
+      return step;
+    }
+    Disruption disruption = now.disruption().get();
+    boolean stillServes =
+        now.quorums().isSynced(disruption.pod())
+            && now.pods().stream()
+                .anyMatch(
+                    pod ->
+                        pod.uid().equals(disruption.podUid()) && pod.ready() && !pod.terminating());
+    return stillServes && isOverdue(now, disruption) ? new Step.Release(disruption.pod()) : step;
   }
 
   /** It goes first: the new template may cure it, and the others would wait for it for ever. */

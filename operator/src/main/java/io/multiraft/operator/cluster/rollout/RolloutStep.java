@@ -78,20 +78,21 @@ public final class RolloutStep {
     }
     Optional<Disruption> disruption = observed.disruption();
     List<PodFact> pods = pods(observed);
-    Step planned =
-        RolloutPlanner.plan(
-            new RolloutPlanner.Situation(
-                pods,
-                observed.expectedPodNames(),
-                disruption,
-                disruption.filter(one -> drains.hasConfirmed(key, one.podUid(), true)).isPresent(),
-                hasWaited(key, observed.now()),
-                quorums,
-                Instant.now()));
-    Step step =
+    RolloutPlanner.Situation situation =
+        new RolloutPlanner.Situation(
+            pods,
+            observed.expectedPodNames(),
+            disruption,
+            disruption.filter(one -> drains.hasConfirmed(key, one.podUid(), true)).isPresent(),
+            hasWaited(key, observed.now()),
+            quorums,
+            Instant.now());
+    Step planned = RolloutPlanner.plan(situation);
+    Step possible =
         podsCanStart || !takesDown(planned)
             ? planned
             : new Step.Await("waiting until the problem in the condition Healthy is solved");
+    Step step = RolloutPlanner.releaseIfHeldUp(situation, possible);
     Optional<Disruption> after = carryOut(step, key, cluster, observed, disruption);
     return new Outcome(after, finding(step, isBlocked(key, step, observed.now()), observed, pods));
   }

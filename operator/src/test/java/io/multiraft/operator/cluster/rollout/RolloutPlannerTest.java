@@ -40,7 +40,7 @@ class RolloutPlannerTest {
   }
 
   private Step plan(Disruption disruption, boolean drained, PodFact... pods) {
-    return RolloutPlanner.plan(
+    Situation situation =
         new Situation(
             List.of(pods),
             List.of("demo-0", "demo-1", "demo-2"),
@@ -48,7 +48,8 @@ class RolloutPlannerTest {
             drained,
             blocked,
             nodes.quorums(),
-            now));
+            now);
+    return RolloutPlanner.releaseIfHeldUp(situation, RolloutPlanner.plan(situation));
   }
 
   private static Disruption disruption(String pod) {
@@ -135,6 +136,20 @@ class RolloutPlannerTest {
     nodes.led(1, 2).led(2, 3).failed(1, 3);
     assertThat(plan(disruption("demo-0"), true, ALL_OLD))
         .isInstanceOfSatisfying(Step.Await.class, await -> assertThat(await.atRisk()).isTrue());
+  }
+
+  @Test
+  void releasesAPodThatIsHeldUpForLongButNotOneThatIsGoingOrGone() {
+    nodes.failed(1, 3);
+    now = START.plus(RolloutPlanner.LEADERS_MOVE_WITHIN);
+    Disruption on = disruption("demo-0");
+    assertThat(plan(on, true, ALL_OLD)).isEqualTo(new Step.Release("demo-0"));
+
+    PodFact going = new PodFact("demo-0", "demo-0-old", true, true, true);
+    assertThat(plan(on, true, going, ALL_OLD[1], ALL_OLD[2])).isInstanceOf(Step.Await.class);
+    nodes.behind(2, 1);
+    assertThat(plan(on, true, current("demo-0"), ALL_OLD[1], ALL_OLD[2]))
+        .isInstanceOf(Step.Await.class);
   }
 
   @Test
