@@ -223,7 +223,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   /** Whether the client is on this machine; false for remote clients behind a local proxy. */
   private static boolean isLocal(Channel channel) {
-    return !channel.hasAttr(ConnectionAttributes.CLIENT_ADDRESS)
+    return channel.attr(ConnectionAttributes.CLIENT_ADDRESS).get() == null
         && channel.remoteAddress() instanceof InetSocketAddress remote
         && remote.getAddress().isLoopbackAddress();
   }

@@ -7,6 +7,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.multiraft.node.etcd.gateway.JsonGateway;
+import io.multiraft.node.etcd.transport.ConnectionOrigin;
 import io.multiraft.node.etcd.transport.LocalConnection;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.shared.ConnectionAttributes;
@@ -16,7 +17,13 @@ import io.multiraft.node.port.tls.Identity;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.timeout.IdleStateEvent;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +77,28 @@ class AdminHandlerTest {
 
     assertThat(connection.isOpen()).isFalse();
     assertThat(connection.<ByteBuf>readOutbound().toString(US_ASCII)).startsWith("HTTP/1.1 400");
+  }
+
+  /** Some nodes let local clients read without the token. */
+  @Test
+  void clientStaysLocalAfterACallOfEtcdButNotBehindAProxy() {
+    EmbeddedChannel connection =
+        new EmbeddedChannel() {
+          @Override
+          public SocketAddress remoteAddress() {
+            return new InetSocketAddress("127.0.0.1", 5000);
+          }
+        };
+    connection.attr(ConnectionAttributes.IDENTITY).set(new Identity.PlainText(true));
+    HttpRequest read = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/v1/node");
+
+    ConnectionOrigin.of(connection); // as the first call of etcd does
+    assertThat(AdminHandler.parse(read, new byte[0], connection).local()).isTrue();
+
+    connection
+        .attr(ConnectionAttributes.CLIENT_ADDRESS)
+        .set(InetSocketAddress.createUnresolved("192.0.2.7", 4000));
+    assertThat(AdminHandler.parse(read, new byte[0], connection).local()).isFalse();
   }
 
   @Test
