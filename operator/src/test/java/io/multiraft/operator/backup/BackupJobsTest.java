@@ -34,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupJobsTest {
   private static final int PATIENCE_SECONDS = 30;
+
+  private final CountDownLatch threeEnded = new CountDownLatch(3);
   private static final ClusterKey CLUSTER = new ClusterKey("default", "demo");
 
   /** Keys that may not delete are common where backups are to be safe from everybody. */
@@ -217,24 +219,8 @@ class BackupJobsTest {
   @Test
   void theWaitingJobOfADeletedResourceIsSkipped() throws Exception {
     RaftBackup deleted = resource("once", "a");
-    CompletableFuture<StorageListing> result = new CompletableFuture<>();
-    CountDownLatch ended = new CountDownLatch(3);
-    AtomicBoolean ran = new AtomicBoolean();
-    try (BackupJobs jobs = new BackupJobs(backup -> ended.countDown())) {
-      jobs.beginListing(resource("slow", "b"), result::join);
-      jobs.beginListing(resource("slower", "c"), result::join);
-      jobs.beginListing(
-          deleted,
-          () -> {
-            ran.set(true);
-            return result.join();
-          });
-
-      jobs.forget(deleted);
-      result.complete(new StorageListing(Instant.now(), List.of(), List.of()));
-
-      assertThat(ended.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-      assertThat(ran).isFalse();
+    try (BackupJobs jobs = new BackupJobs(backup -> threeEnded.countDown())) {
+      assertThat(runsAfterWaiting(jobs, deleted, () -> jobs.forget(deleted))).isFalse();
       assertThat(jobs.seen(resource("once", "d")).running()).isFalse();
     }
   }
@@ -247,27 +233,31 @@ class BackupJobsTest {
     queued.getMetadata().setGeneration(1L);
     RaftBackup current = resource("nightly", "a");
     current.getMetadata().setGeneration(generation);
-    CompletableFuture<StorageListing> result = new CompletableFuture<>();
-    CountDownLatch ended = new CountDownLatch(3);
-    AtomicBoolean ran = new AtomicBoolean();
-    try (BackupJobs jobs = new BackupJobs(backup -> ended.countDown())) {
-      jobs.beginListing(resource("slow", "b"), result::join);
-      jobs.beginListing(resource("slower", "c"), result::join);
-      jobs.beginListing(
-          queued,
-          () -> {
-            ran.set(true);
-            return result.join();
-          });
-
-      jobs.skipOutdatedJob(current);
-      result.complete(new StorageListing(Instant.now(), List.of(), List.of()));
-
-      assertThat(ended.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
-      assertThat(ran.get()).isEqualTo(runs);
+    try (BackupJobs jobs = new BackupJobs(backup -> threeEnded.countDown())) {
+      assertThat(runsAfterWaiting(jobs, queued, () -> jobs.skipOutdatedJob(current)))
+          .isEqualTo(runs);
       assertThat(jobs.seen(current).running()).isFalse();
       assertThat(jobs.seen(current).mustBeListed()).isEqualTo(!runs);
     }
+  }
+
+  /** Queues a listing behind two that take all threads; returns whether it has run after them. */
+  private boolean runsAfterWaiting(BackupJobs jobs, RaftBackup backup, Runnable meanwhile)
+      throws InterruptedException {
+    CompletableFuture<StorageListing> result = new CompletableFuture<>();
+    AtomicBoolean ran = new AtomicBoolean();
+    jobs.beginListing(resource("slow", "b"), result::join);
+    jobs.beginListing(resource("slower", "c"), result::join);
+    jobs.beginListing(
+        backup,
+        () -> {
+          ran.set(true);
+          return result.join();
+        });
+    meanwhile.run();
+    result.complete(new StorageListing(Instant.now(), List.of(), List.of()));
+    assertThat(threeEnded.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    return ran.get();
   }
 
   private static RaftBackup resource(String name, String uid) {
