@@ -574,7 +574,8 @@ class MembershipIT {
   /** Both are asked of one status: between two, it could change. */
   private static boolean isSettled(World world, Predicate<RaftGroup> andAlso) {
     RaftGroup group = world.group("team-a");
-    return andAlso.test(group)
+    return group.getStatus() != null
+        && andAlso.test(group)
         && group.getStatus().conditions().stream()
                 .filter(one -> Set.of("Ready", "UpToDate", "Healthy").contains(one.type()))
                 .filter(
