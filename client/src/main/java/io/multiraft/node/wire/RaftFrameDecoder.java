@@ -2,6 +2,7 @@ package io.multiraft.node.wire;
 
 import io.multiraft.node.wire.FrameException.Reason;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Objects;
 /**
  * Decodes the {@link RequestFrame}s of an incoming connection, or the {@link ResponseFrame}s of an
  * outgoing one. Checks the header against the limits, and its checksum if that does not cover the
- * body, before it waits for the body. So only received bytes use memory.
+ * body, before it waits for the body. So memory grows only as bytes are received.
  *
  * <p>A NuRaft leader sends a fixed number of entries whatever their size. If a request is too
  * large, the decoder keeps the first entries and discards the rest as it arrives. The leader learns
@@ -25,6 +26,7 @@ public final class RaftFrameDecoder extends ByteToMessageDecoder {
   private static final int RESPONSE_BODY_BYTES_OFFSET = 27;
   private static final byte REQUEST_MARKER = 0;
   private static final byte RESPONSE_MARKER = 1;
+  private static final int LARGE_BUFFER_BYTES = 8 << 20;
 
   private final boolean requests;
   private final FrameLimits limits;
@@ -52,6 +54,7 @@ public final class RaftFrameDecoder extends ByteToMessageDecoder {
     legacyHeaderBytes =
         requests ? RequestFrame.LEGACY_HEADER_BYTES : ResponseFrame.LEGACY_HEADER_BYTES;
     bodyBytesOffset = requests ? REQUEST_BODY_BYTES_OFFSET : RESPONSE_BODY_BYTES_OFFSET;
+    setCumulator(this::cumulate);
   }
 
   /** Returns a decoder for an incoming connection. */
@@ -87,6 +90,16 @@ public final class RaftFrameDecoder extends ByteToMessageDecoder {
   /** Returns the number of frames decoded so far. */
   public long frames() {
     return frames;
+  }
+
+  /** Grows a large buffer by half. Netty would add 4 MiB at a time, and copy it each time. */
+  private ByteBuf cumulate(ByteBufAllocator allocator, ByteBuf held, ByteBuf arrived) {
+    int bytes = held.readableBytes();
+    boolean grows = bytes >= LARGE_BUFFER_BYTES && held.writableBytes() < arrived.readableBytes();
+    if (grows && bytes < limits.maxBodyBytes() && held.refCnt() == 1) {
+      held.ensureWritable(Math.min(bytes / 2, limits.maxBodyBytes() - bytes), false);
+    }
+    return MERGE_CUMULATOR.cumulate(allocator, held, arrived);
   }
 
   @Override
