@@ -2,12 +2,13 @@ package io.multiraft.node.etcd.transport;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
  * Stops gRPC from logging a stack trace for each HTTP/2 protocol error, and for each request that
- * is too large or malformed: any client could fill the disk. Metrics count them.
+ * is too large or malformed: any client could fill the disk.
  */
 public final class GrpcLogs {
   // kept in fields, since a logger loses its settings when it is garbage collected
@@ -22,8 +23,14 @@ public final class GrpcLogs {
   public static void quieten() {
     CONNECTIONS.setLevel(Level.OFF);
     STREAMS.setFilter(entry -> !"Stream Error".equals(entry.getMessage()));
-    FRAMING.setFilter(entry -> !(entry.getThrown() instanceof RuntimeException));
+    FRAMING.setFilter(entry -> !isBadlyFramed(entry.getThrown()));
     CALLS.setFilter(entry -> !isUnreadableRequest(entry.getThrown()));
+  }
+
+  /** A wrong length or flag, or no gzip header where the flag announces one. */
+  private static boolean isBadlyFramed(Throwable thrown) {
+    return thrown instanceof StatusRuntimeException
+        || (thrown != null && thrown.getCause() instanceof IOException);
   }
 
   /** gRPC parses a request in the same task that runs the service, whose errors are logged. */

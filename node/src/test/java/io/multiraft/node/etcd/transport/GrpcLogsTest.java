@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.zip.GZIPOutputStream;
@@ -65,7 +66,11 @@ class GrpcLogsTest {
       client.call(1, request("Put"), announced).response(1);
       client.call(3, request("Put"), framed(new byte[] {-1})).response(3);
       client.call(5, request("Put").add("grpc-encoding", "gzip"), compressed()).response(5);
-      client.call(7, request("Put"), framed(new byte[0])).response(7); // after all their work
+      byte[] notGzip = {1, 0, 0, 0, 2, 7, 7};
+      client.call(7, request("Put").add("grpc-encoding", "gzip"), notGzip).response(7);
+      client.call(9, request("Put"), notGzip).response(9);
+      client.call(11, request("Put"), new byte[] {2, 0, 0, 0, 0}).response(11);
+      client.call(13, request("Put"), framed(new byte[0])).response(13); // after all their work
     }
 
     assertThat(logged).isEmpty();
@@ -94,6 +99,16 @@ class GrpcLogsTest {
             () -> {
               throw thrown;
             });
+
+    assertThat(logged).containsExactly(thrown);
+  }
+
+  @Test
+  void logsOtherErrorsOfTheDeframer() {
+    GrpcLogs.quieten();
+    RuntimeException thrown = new IllegalStateException();
+
+    Logger.getLogger("io.grpc.netty.NettyServerStream").log(Level.WARNING, "failed", thrown);
 
     assertThat(logged).containsExactly(thrown);
   }
