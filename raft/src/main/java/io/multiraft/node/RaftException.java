@@ -8,7 +8,7 @@ public final class RaftException extends RuntimeException {
   public enum Reason {
     /** This member is not the leader and could not forward the request. Not written. */
     NOT_LEADER,
-    /** No leader is known. Not written. */
+    /** No leader is known, or this member is too far behind it for a read. Not written. */
     NO_LEADER,
     /** A queue of the group is full. Not written; retry later. */
     OVERLOADED,

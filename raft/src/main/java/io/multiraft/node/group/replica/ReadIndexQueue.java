@@ -17,6 +17,10 @@ import java.util.concurrent.CompletableFuture;
  * read index request. Used on the group's event loop.
  */
 final class ReadIndexQueue {
+  private static final String UNCONFIRMED = "timed out waiting for the leader to confirm the read";
+  private static final String BEHIND =
+      "timed out waiting for this member to apply what was committed before the read";
+
   private record Read(CompletableFuture<Void> done, long deadlineNanos) {}
 
   private final Map<Long, List<Read>> requested = new HashMap<>();
@@ -80,21 +84,20 @@ final class ReadIndexQueue {
     if (isEmpty()) {
       return false;
     }
-    retry.removeIf(read -> isOver(read, nowNanos));
-    requested.values().forEach(reads -> reads.removeIf(read -> isOver(read, nowNanos)));
-    confirmed.values().forEach(reads -> reads.removeIf(read -> isOver(read, nowNanos)));
+    retry.removeIf(read -> isOver(read, nowNanos, UNCONFIRMED));
+    requested
+        .values()
+        .forEach(reads -> reads.removeIf(read -> isOver(read, nowNanos, UNCONFIRMED)));
+    confirmed.values().forEach(reads -> reads.removeIf(read -> isOver(read, nowNanos, BEHIND)));
     confirmed.values().removeIf(List::isEmpty);
     return !isEmpty();
   }
 
-  private static boolean isOver(Read read, long nowNanos) {
+  private static boolean isOver(Read read, long nowNanos, String why) {
     if (read.deadlineNanos() - nowNanos >= 0) {
       return false;
     }
-    read.done()
-        .completeExceptionally(
-            new RaftException(
-                Reason.NO_LEADER, "timed out waiting for the leader to confirm the read"));
+    read.done().completeExceptionally(new RaftException(Reason.NO_LEADER, why));
     return true;
   }
 
