@@ -119,7 +119,7 @@ public final class LevelRaise {
   private void failed(RuntimeException failure) {
     boolean permanent =
         failure instanceof RaftClientException known && known.kind() == Kind.PERMANENT;
-    if (permanent || scheduler.nanoTime() - deadlineNanos >= 0) {
+    if (permanent || channel.isClosed() || scheduler.nanoTime() - deadlineNanos >= 0) {
       done.completeExceptionally(failure);
     } else {
       scheduler.schedule(this::ask, FIRST_WAIT_NANOS);

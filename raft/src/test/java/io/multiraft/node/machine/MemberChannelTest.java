@@ -82,6 +82,14 @@ class MemberChannelTest {
     assertThat(ready).isCompleted();
   }
 
+  @Test
+  void raisingTheLevelEndsWithTheNode() {
+    long began = time.nanoTime();
+    assertThat(failureOf(LevelRaise.start(new MemberChannel(1, () -> member, () -> true), time, 2)))
+        .isEqualTo(Kind.PASSING);
+    assertThat(time.nanoTime()).isEqualTo(began);
+  }
+
   /** The queues of a leader elsewhere cannot be seen here. */
   @Test
   void readyPausesAfterARefusal() {
