@@ -6,18 +6,24 @@ import io.multiraft.node.client.typed.PayloadReader;
 import io.multiraft.node.client.typed.PayloadWriter;
 import io.multiraft.node.client.typed.Result;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a program does for a command or query.
  *
  * @param name for messages
+ * @param warned whether an unreadable argument was logged
  */
 record Handler<M, A, R>(
     String name,
     Codec<A> argument,
     Codec<R> result,
-    BiFunction<? super M, ? super A, ? extends R> function) {
+    BiFunction<? super M, ? super A, ? extends R> function,
+    AtomicBoolean warned) {
+  private static final Logger LOG = LoggerFactory.getLogger(Handler.class);
 
   boolean hasCodecsOf(Handler<?, ?, ?> other) {
     return argument == other.argument && result == other.result;
@@ -35,6 +41,13 @@ record Handler<M, A, R>(
     try {
       value = PayloadReader.read(payload, from, argument);
     } catch (IOException | RuntimeException e) {
+      if (!warned.getAndSet(true)) {
+        LOG.warn(
+            "Refusing {}: its argument cannot be read. If its codec was changed, what an earlier"
+                + " release did with it may be missing from the state. This is logged once",
+            name,
+            e);
+      }
       // without the exception's message, which other Java releases may word differently
       return Result.notUnderstood("the argument of " + name + " cannot be read");
     }

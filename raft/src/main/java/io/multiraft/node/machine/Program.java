@@ -10,10 +10,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What one release of a program does for the commands and queries of a group. Complete before the
@@ -22,10 +25,13 @@ import java.util.function.Supplier;
  * @param <M> the program's class for the state
  */
 public final class Program<M> {
+  private static final Logger LOG = LoggerFactory.getLogger(Program.class);
+
   private final Supplier<? extends M> empty;
   private final Map<Integer, NavigableMap<Integer, Handler<M, ?, ?>>> commands = new HashMap<>();
   private final IntObjectMap<Handler<M, ?, ?>> queries = new IntObjectHashMap<>();
   private final NavigableMap<Integer, SnapshotFormat<M, ?>> formats = new TreeMap<>();
+  private final AtomicBoolean warned = new AtomicBoolean();
   private int knownLevel = 1;
   private boolean quick;
 
@@ -37,7 +43,12 @@ public final class Program<M> {
   public <A, R> void add(
       Command<A, R> command, BiFunction<? super M, ? super A, ? extends R> function) {
     Handler<M, A, R> handler =
-        new Handler<>(command.toString(), command.argument(), command.result(), function);
+        new Handler<>(
+            command.toString(),
+            command.argument(),
+            command.result(),
+            function,
+            new AtomicBoolean());
     NavigableMap<Integer, Handler<M, ?, ?>> byLevel =
         commands.computeIfAbsent(command.number(), number -> new TreeMap<>());
     if (!byLevel.values().stream().allMatch(handler::hasCodecsOf)) {
@@ -53,7 +64,8 @@ public final class Program<M> {
   public <A, R> void add(
       Query<A, R> query, BiFunction<? super M, ? super A, ? extends R> function) {
     Handler<M, A, R> handler =
-        new Handler<>(query.toString(), query.argument(), query.result(), function);
+        new Handler<>(
+            query.toString(), query.argument(), query.result(), function, new AtomicBoolean());
     if (queries.putIfAbsent(query.number(), handler) != null) {
       throw new IllegalArgumentException(query + " has two handlers");
     }
@@ -107,6 +119,17 @@ public final class Program<M> {
           }
         });
     return handlers;
+  }
+
+  /** Logs the first command without a handler: in a replay, nobody gets its result. */
+  void warnOfUnknown(int number, int level) {
+    if (!warned.getAndSet(true)) {
+      LOG.warn(
+          "Refusing command {}: it has no handler at level {}. If an earlier release had one, its"
+              + " writes may be missing from the state. This is logged once",
+          number,
+          level);
+    }
   }
 
   IntObjectMap<Handler<M, ?, ?>> queries() {

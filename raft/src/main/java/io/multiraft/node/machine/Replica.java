@@ -69,9 +69,11 @@ final class Replica<M> {
   private byte[] call(byte[] request, int from) {
     int number = ByteBuffer.wrap(request).getInt(from);
     Handler<M, ?, ?> handler = commands.get(number);
-    return handler == null
-        ? Result.notUnderstood("no command " + number + " at level " + level())
-        : handler.call(state, request, from + Integer.BYTES);
+    if (handler == null) {
+      program.warnOfUnknown(number, level());
+      return Result.notUnderstood("no command " + number + " at level " + level());
+    }
+    return handler.call(state, request, from + Integer.BYTES);
   }
 
   private byte[] raise(ByteBuffer fields) {

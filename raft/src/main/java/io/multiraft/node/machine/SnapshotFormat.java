@@ -25,6 +25,10 @@ record SnapshotFormat<M, S>(
   }
 
   void restore(M empty, DataInput in) throws IOException {
-    restore.accept(empty, codec.read(in));
+    try {
+      restore.accept(empty, codec.read(in));
+    } catch (IOException | RuntimeException e) {
+      throw new IOException("the program cannot restore its snapshot: " + e, e);
+    }
   }
 }

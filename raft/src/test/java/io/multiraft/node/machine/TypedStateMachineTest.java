@@ -9,6 +9,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.multiraft.Command;
 import io.multiraft.Query;
 import io.multiraft.node.CommittedEntry;
@@ -29,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** State machines and the bytes that reach them. */
 class TypedStateMachineTest {
@@ -99,6 +103,26 @@ class TypedStateMachineTest {
     assertThat(save(machine)).isEqualTo(before);
   }
 
+  /** In a replay nobody waits for the result, and the writes of an earlier release are missing. */
+  @Test
+  void warnsOnceOfUnknownAndOfUnreadableCommands() {
+    Logger logger = (Logger) LoggerFactory.getLogger(Program.class.getPackageName());
+    ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    logged.start();
+    logger.addAppender(logged);
+    for (int i = 0; i < 2; i++) {
+      apply(call(99, new byte[0]));
+      apply(call(1, new byte[] {0, 0, 0, 1, 'x', 'y'}));
+    }
+    logger.detachAppender(logged);
+    assertThat(logged.list)
+        .satisfiesExactly(
+            unknown -> assertThat(unknown.getFormattedMessage()).contains("command 99"),
+            unreadable ->
+                assertThat(unreadable.getThrowableProxy().getMessage())
+                    .isEqualTo("1 bytes too many"));
+  }
+
   /** Whoever may write to a group can send anything, and must not stop its members. */
   @Test
   void survivesRandomBytes() {
@@ -123,7 +147,8 @@ class TypedStateMachineTest {
     unknownFormat[3]++;
     for (byte[] wrong : List.of(tooShort, tooLong, unknownFormat)) {
       assertThatThrownBy(() -> machine.restore(new ByteArrayInputStream(wrong)))
-          .isInstanceOf(IOException.class);
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("snapshot");
       assertThat(save(machine)).isEqualTo(before);
     }
   }
