@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,6 +59,16 @@ class WorkflowTest {
       used.add(path.group(1));
     }
     assertThat(used).isNotEmpty().allMatch(one -> Files.exists(Path.of("..", one)));
+  }
+
+  @Test
+  void checkOfReleaseEndsAtWrongChecksum(@TempDir Path release) throws Exception {
+    Path sums = Files.writeString(release.resolve("SHA256SUMS"), "0".repeat(64) + "  SHA256SUMS\n");
+
+    Process check = new ProcessBuilder("../release/check", release.toString()).start();
+
+    assertThat(check.waitFor()).isNotZero();
+    assertThat(release.toFile().listFiles()).containsExactly(sums.toFile());
   }
 
   /** The release's notes are made of it. */
