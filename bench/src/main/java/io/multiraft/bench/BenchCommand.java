@@ -1,5 +1,6 @@
 package io.multiraft.bench;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,6 +31,7 @@ public final class BenchCommand implements Callable<Integer> {
   private static final String LARGE_STORE = "large-store";
   private static final String ROLLOUT = "rollout";
   private static final List<String> TLS_SYSTEMS = List.of("multiraft", "etcd");
+  private static final int CLEAN_UP_SECONDS = 30;
 
   @Option(
       names = "--quick",
@@ -163,11 +167,35 @@ public final class BenchCommand implements Callable<Integer> {
     Results results = append ? Results.open(file) : Results.create(file);
     requireSameOptions(results, plan.serverOptions().cpus());
     int failuresBefore = results.all(Finding.Failure.class).size();
-    new Runner(home, directory, plan, results).run();
+    if (!runUnlessStopped(new Runner(home, directory, plan, results))) {
+      return CommandLine.ExitCode.SOFTWARE;
+    }
     System.out.println(Report.of(results));
     return results.all(Finding.Failure.class).size() == failuresBefore
         ? CommandLine.ExitCode.OK
         : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  /** Returns false after a signal, which waits until the servers' data and cgroups are deleted. */
+  private static boolean runUnlessStopped(Runner runner) throws IOException {
+    Thread running = Thread.currentThread();
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    Runnable stop =
+        () -> {
+          if (!ended.isDone()) {
+            running.interrupt();
+            ended.completeOnTimeout(null, CLEAN_UP_SECONDS, TimeUnit.SECONDS).join();
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(stop));
+    try {
+      runner.run();
+      return true;
+    } catch (InterruptedException e) {
+      return false;
+    } finally {
+      ended.complete(null);
+    }
   }
 
   /** The medians would mix the rounds with both settings. */

@@ -28,6 +28,9 @@ final class Runner {
 
   private static final int PAUSE_MILLIS = 500;
 
+  /** Ctrl-C may end the servers and the load before it interrupts the run. That is no failure. */
+  private static final int SIGNAL_MILLIS = 500;
+
   private static final int COLD_OUTSTANDING = 64;
 
   private final Path home;
@@ -115,6 +118,7 @@ final class Runner {
       action.run();
       return true;
     } catch (IOException | RuntimeException e) {
+      Thread.sleep(SIGNAL_MILLIS);
       say("%s, %s: failed: %s", kind.title(), work, e.getMessage());
       results.add(new Finding.Failure(kind, work, String.valueOf(e.getMessage())));
       return false;
