@@ -5,6 +5,7 @@ import at.favre.lib.crypto.bcrypt.IllegalBCryptFormatException;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ final class Passwords {
   /** As etcd's default. */
   private static final int COST = 10;
 
-  /** bcrypt ignores what follows, so etcd refuses longer ones, too. */
+  /** bcrypt ignores what follows, so etcd refuses to set longer ones, too. */
   private static final int MAX_BYTES = 72;
 
   /** A bcrypt hash of cost 4 to 12. Each step doubles the time for which a login takes a thread. */
@@ -97,10 +98,9 @@ final class Passwords {
                       .formatted(cost, MAX_CHECKED_COST))
               .asRuntimeException());
     }
-    byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
-    if (bytes.length > MAX_BYTES) {
-      return CompletableFuture.completedFuture(false);
-    }
+    // as in etcd, whose older releases let users set longer passwords
+    byte[] whole = password.getBytes(StandardCharsets.UTF_8);
+    byte[] bytes = Arrays.copyOf(whole, Math.min(whole.length, MAX_BYTES));
     return queue.check(
         new PasswordQueue.Login(groupId, hash, ByteString.copyFrom(AuthTokens.sign(hash, bytes))),
         () -> BCrypt.verifyer().verify(bytes, hash.toByteArray()).verified);

@@ -26,9 +26,17 @@ class PasswordsTest {
     ByteString hash = passwords.hash(longest).join();
     assertThat(passwords.matches(1, longest, hash).join()).isTrue();
     assertThat(passwords.matches(1, "x".repeat(71), hash).join()).isFalse();
-    assertThat(passwords.matches(1, longest + "x", hash).join()).isFalse();
     assertThatThrownBy(() -> passwords.hash(longest + "x").join())
         .hasMessageContaining("the password has more than 72 bytes");
+  }
+
+  /** Older releases of etcd accept a longer password, and hash only its start. */
+  @Test
+  void loginIgnoresWhatFollows72Bytes() {
+    String start = "x".repeat(72);
+    ByteString hash = passwords.hash(start).join();
+    assertThat(passwords.matches(1, start + "more", hash).join()).isTrue();
+    assertThat(passwords.matches(1, "y" + start, hash).join()).isFalse();
   }
 
   /** Users of an imported store keep their passwords, which etcd hashes with Go's library. */
