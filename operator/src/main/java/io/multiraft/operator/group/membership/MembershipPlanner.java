@@ -401,9 +401,16 @@ final class MembershipPlanner {
         .max(
             Comparator.comparing((Seat seat) -> seat.health() == Health.AWAY)
                 .thenComparing(seat -> allAreNeeded && !seat.caughtUp())
-                .thenComparing(seat -> counts.around(seat.location()), Arrays::compare)
+                .thenComparing(seat -> othersAround(seat, counts), Arrays::compare)
                 .thenComparing(seat -> !seat.caughtUp())
                 .thenComparing(Seat::serverId));
+  }
+
+  /** A voter that is alone in its domain is no more crowded than one whose domain is not known. */
+  private static int[] othersAround(Seat voter, DomainCounts counts) {
+    return Arrays.stream(counts.around(voter.location()))
+        .map(all -> Math.max(0, all - 1))
+        .toArray();
   }
 
   /** All members are there; one that was begun is not needed any more. */

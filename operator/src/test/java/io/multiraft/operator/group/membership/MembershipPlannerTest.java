@@ -407,6 +407,21 @@ class MembershipPlannerTest {
         .isEqualTo(new Step.Done());
   }
 
+  /** Only pods that were created since Kubernetes 1.35 have their zone as a label. */
+  @Test
+  void keepsTheNewVoterThoughOnlyItsZoneIsKnown() {
+    List<Seat> seats =
+        new ArrayList<>(
+            List.of(
+                seatAt(at("", "1"), LEADER),
+                seatAt(at("", "2"), SECOND),
+                seatAt(at("", "2"), voter(3, Health.HERE))));
+    assertThat(spread(seats, List.of(), new Spare(4, 0, at("a", "3"))))
+        .isEqualTo(new Step.Join(4, 4));
+    seats.add(seatAt(at("a", "3"), voter(4, Health.HERE)));
+    assertThat(spread(seats, List.of())).isEqualTo(new Step.Remove(3, 3));
+  }
+
   /** The learner was promoted, taken out again for the same reason, and made anew, for ever. */
   @Test
   void aLearnerInTheWrongPlaceIsNoPartOfAMove() {
