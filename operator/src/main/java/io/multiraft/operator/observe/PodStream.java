@@ -174,9 +174,13 @@ final class PodStream {
     } else if (line instanceof WatchLine.Synced synced) {
       complete(synced.sequence());
     } else if (line instanceof WatchLine.KeepAlive keepAlive) {
+      boolean takesMembersAgain =
+          (view.isDrained() || view.isLowOnSpace())
+              && !keepAlive.drained()
+              && !keepAlive.lowOnSpace();
       view.setDrained(keepAlive.drained());
       view.setLowOnSpace(keepAlive.lowOnSpace());
-      if (view.setRefusedNodes(keepAlive.refusedNodes())) {
+      if (view.setRefusedNodes(keepAlive.refusedNodes()) || takesMembersAgain) {
         listener.nodeChanged(cluster);
       }
       advance(keepAlive.sequence());

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -38,6 +39,7 @@ class NodeObserverTest {
   private final Set<String> changedGroups = ConcurrentHashMap.newKeySet();
   private final AtomicReference<String> token = new AtomicReference<>("secret");
   private final ExecutorService executor = Executors.newCachedThreadPool();
+  private final AtomicInteger nodeChanges = new AtomicInteger();
   private NodeObserver observer;
   private FakeNode node;
   private volatile Runnable onGroupChanged = () -> {};
@@ -60,7 +62,7 @@ class NodeObserverTest {
 
           @Override
           public void nodeChanged(ClusterKey cluster) {
-            // Views are polled here.
+            nodeChanges.incrementAndGet();
           }
         };
     return new NodeObserver(
@@ -102,6 +104,18 @@ class NodeObserverTest {
     node.removeBehindTheBack(7);
     soon().until(() -> view.group(7).isEmpty());
     soon().until(() -> changedGroups.containsAll(Set.of("default/nine", "default/seven")));
+  }
+
+  /** Groups may have put off a move to it. */
+  @Test
+  void tellsWhenANodeIsUndrained() {
+    NodeView view = follow();
+    soon().until(view::isSynced);
+    node.setDraining(true);
+    soon().until(view::isDrained);
+    int before = nodeChanges.get();
+    node.setDraining(false);
+    soon().until(() -> nodeChanges.get() > before);
   }
 
   /** A listener runs under the stream's lock, and stopping the stream needs that lock. */

@@ -90,6 +90,7 @@ final class MembershipPlanner {
    * @param spread voters move to other nodes where that spreads them better
    * @param highestServerId the highest that the group ever used
    * @param spares nodes without a replica of this group
+   * @param lastResorts ids of the nodes that are drained, or whose disks are nearly full
    */
   record Situation(
       int groupId,
@@ -99,10 +100,19 @@ final class MembershipPlanner {
       int highestServerId,
       List<Seat> seats,
       List<Replica> replicas,
-      List<Spare> spares) {
+      List<Spare> spares,
+      Set<Integer> lastResorts) {
     Situation withSeats(List<Seat> others) {
       return new Situation(
-          groupId, wantedVoters, wantedLearners, spread, highestServerId, others, replicas, spares);
+          groupId,
+          wantedVoters,
+          wantedLearners,
+          spread,
+          highestServerId,
+          others,
+          replicas,
+          spares,
+          lastResorts);
     }
   }
 
@@ -258,8 +268,11 @@ final class MembershipPlanner {
     if (others.isEmpty()) {
       return Optional.empty();
     }
+    List<Seat> fit =
+        others.stream().filter(seat -> !now.lastResorts().contains(seat.nodeId())).toList();
+    List<Seat> choice = fit.isEmpty() ? others : fit;
     // Many groups leave a node at the same time: not all of them to the same one.
-    Seat next = others.get(Math.floorMod(now.groupId(), others.size()));
+    Seat next = choice.get(Math.floorMod(now.groupId(), choice.size()));
     return Optional.of(new Step.Transfer(next.serverId(), next.nodeId()));
   }
 

@@ -157,7 +157,8 @@ public final class MembershipStep {
                 nodeId ->
                     move.filter(one -> one.to() == nodeId).isPresent()
                         ? 0 // chosen already, for all groups that move at the same time
-                        : 1 + counts.replicas(key, nodeId)));
+                        : 1 + counts.replicas(key, nodeId)),
+            look.lastResorts());
     Step step = MembershipPlanner.plan(now);
     if (step instanceof Step.Clean && hasOldDisk(key, leader, views)) {
       step = new Step.Wait(); // what that leader does not know may have the newest data

@@ -18,8 +18,10 @@ import io.multiraft.operator.observe.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What a group's leader and the nodes show, as the planner of its members wants it. Pure.
@@ -154,6 +156,14 @@ record MembershipView(
                 new Spare(
                     nodeId(seen), replicas.apply(nodeId(seen)), location.apply(seen.podName())))
         .toList();
+  }
+
+  /** Ids of the nodes that are drained, or whose disks are nearly full. */
+  Set<Integer> lastResorts() {
+    return observedReplicas.stream()
+        .filter(seen -> seen.isSynced() && seen.lastResort())
+        .map(MembershipView::nodeId)
+        .collect(Collectors.toSet());
   }
 
   private static int nodeId(ObservedReplica synced) {

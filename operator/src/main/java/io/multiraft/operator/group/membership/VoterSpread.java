@@ -162,6 +162,7 @@ final class VoterSpread {
     }
     Stream<Newcomer> spares =
         MembershipPlanner.spares(now)
+            .filter(one -> !now.lastResorts().contains(one.nodeId()))
             .map(one -> new Newcomer(one.location(), MembershipPlanner.join(now, one), false));
     return Stream.concat(begun.stream(), spares).toList();
   }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ class MembershipPlannerTest {
   private static Step plan(
       int wanted, int highest, List<Seat> seats, List<Replica> replicas, Spare... spares) {
     return MembershipPlanner.plan(
-        new Situation(7, wanted, 0, false, highest, seats, replicas, List.of(spares)));
+        new Situation(7, wanted, 0, false, highest, seats, replicas, List.of(spares), Set.of()));
   }
 
   @Test
@@ -277,6 +278,20 @@ class MembershipPlannerTest {
     assertThat(plan(1, 2, List.of(leader, SECOND), List.of())).isEqualTo(new Step.Transfer(2, 2));
   }
 
+  private static Step drained(Set<Integer> nodeIds, List<Seat> seats, Spare... spares) {
+    return MembershipPlanner.plan(
+        new Situation(7, 3, 0, true, 3, seats, List.of(), List.of(spares), nodeIds));
+  }
+
+  /** A drained node keeps the leaderships that it is given by name. */
+  @Test
+  void transfersLeadershipToADrainedNodeOnlyAsLastResort() {
+    List<Seat> seats = List.of(leaving(LEADER), SECOND, voter(3, Health.HERE));
+    assertThat(drained(Set.of(3), seats)).isEqualTo(new Step.Transfer(2, 2));
+    assertThat(drained(Set.of(2), seats)).isEqualTo(new Step.Transfer(3, 3));
+    assertThat(drained(Set.of(2, 3), seats)).isEqualTo(new Step.Transfer(3, 3));
+  }
+
   @Test
   void restartsAJoinElsewhereWhenItsNodeLeaves() {
     Seat gone = voter(3, Health.GONE);
@@ -307,7 +322,8 @@ class MembershipPlannerTest {
 
   private static Step learning(int learners, List<Seat> seats, Spare... spares) {
     return MembershipPlanner.plan(
-        new Situation(7, 3, learners, false, seats.size(), seats, List.of(), List.of(spares)));
+        new Situation(
+            7, 3, learners, false, seats.size(), seats, List.of(), List.of(spares), Set.of()));
   }
 
   private static Seat in(String zone, Seat seat) {
@@ -328,7 +344,7 @@ class MembershipPlannerTest {
 
   private static Step spread(List<Seat> seats, List<Replica> replicas, Spare... spares) {
     return MembershipPlanner.plan(
-        new Situation(7, 3, 0, true, 3, seats, replicas, List.of(spares)));
+        new Situation(7, 3, 0, true, 3, seats, replicas, List.of(spares), Set.of()));
   }
 
   @Test
@@ -355,6 +371,12 @@ class MembershipPlannerTest {
                 otherZone))
         .as("not while one is away")
         .isEqualTo(new Step.Done());
+  }
+
+  @Test
+  void spreadsNoVoterToADrainedNode() {
+    List<Seat> crowded = List.of(in("a", LEADER), in("b", SECOND), in("a", voter(3, Health.HERE)));
+    assertThat(drained(Set.of(4), crowded, new Spare(4, 0, at("c")))).isEqualTo(new Step.Done());
   }
 
   @Test
@@ -432,7 +454,8 @@ class MembershipPlannerTest {
             seatAt(at("b", "1"), voter(3, Health.HERE)),
             seatAt(at("a", "1"), learner(4, 4, true)));
     Situation now =
-        new Situation(7, 3, 1, true, 4, seats, List.of(), List.of(new Spare(5, 0, at("b", "2"))));
+        new Situation(
+            7, 3, 1, true, 4, seats, List.of(), List.of(new Spare(5, 0, at("b", "2"))), Set.of());
     assertThat(MembershipPlanner.plan(now)).isEqualTo(new Step.Join(5, 5));
     List<Seat> more = new ArrayList<>(seats);
     more.add(seatAt(at("b", "2"), learner(5, 5, false)));
@@ -462,7 +485,9 @@ class MembershipPlannerTest {
         .isEqualTo(new Step.Promote(4, 4));
 
     List<Replica> joiner = List.of(new Replica(5, 5, false, at("a")));
-    assertThat(MembershipPlanner.plan(new Situation(7, 3, 1, false, 4, seats, joiner, List.of())))
+    assertThat(
+            MembershipPlanner.plan(
+                new Situation(7, 3, 1, false, 4, seats, joiner, List.of(), Set.of())))
         .isEqualTo(new Step.Add(5, 5));
     seats.add(in("a", learner(5, 5, false)));
     assertThat(learning(1, seats)).isEqualTo(new Step.CatchUp(5));
@@ -653,7 +678,7 @@ class MembershipPlannerTest {
                           seat.nodeId() > stay,
                           location(seat.nodeId())))
               .toList();
-      return new Situation(7, wanted, learners, spread, highest, shown, replicas, spares);
+      return new Situation(7, wanted, learners, spread, highest, shown, replicas, spares, Set.of());
     }
 
     private void take(Step step) {

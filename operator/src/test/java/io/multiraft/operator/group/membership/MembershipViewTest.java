@@ -229,6 +229,7 @@ class MembershipViewTest {
     assertThat(look().spares(pod -> true, nodeId -> 0)).containsExactly(new Spare(5, 0, NOWHERE));
     see(6, Contact.SYNCED, "i6", null);
     assertThat(look().spares(pod -> true, nodeId -> 0)).containsExactly(new Spare(6, 0, NOWHERE));
+    assertThat(look().lastResorts()).containsExactly(5);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.multiraft.operator.group.membership.MembershipPlanner.Spare;
 import io.multiraft.operator.group.membership.MembershipPlanner.Step;
 import io.multiraft.operator.group.placement.Location;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The voter in zone a leaves. The learner in that zone is away, the one in zone b is caught up. */
@@ -27,7 +28,7 @@ class VoterSpreadTest {
 
   private static Step plan(Spare... spares) {
     return MembershipPlanner.plan(
-        new Situation(7, 3, 2, false, 5, SEATS, List.of(), List.of(spares)));
+        new Situation(7, 3, 2, false, 5, SEATS, List.of(), List.of(spares), Set.of()));
   }
 
   @Test
