@@ -69,7 +69,11 @@ final class Recovery {
     SegmentFiles found = SegmentFiles.load(segments, owner);
     if (found.isEmpty() && owner.hasLog()) {
       Path first = segments.directory().resolve(SegmentName.of(1));
-      throw new LogDamagedException(first, 0, "all segments are missing, but this node had a log");
+      throw new LogDamagedException(
+          first,
+          0,
+          "all segments are missing, but this node had a log: restore them, or start with an empty"
+              + " directory, as a new incarnation");
     }
     if (found.isEmpty()) {
       tail.create(1, 0, 0);

@@ -371,6 +371,17 @@ class DamageTest {
         .hasMessageContaining("shorter than at the last start");
   }
 
+  @Test
+  void namesTheRemedyIfTheLastHeaderIsDamaged() throws Exception {
+    SimulatedFiles files = written();
+    List<Path> segments = segments(files);
+    Path last = segments.get(segments.size() - 1);
+    flip(files, last, 20);
+    assertThatThrownBy(() -> start(files))
+        .isInstanceOf(LogDamagedException.class)
+        .hasMessageContainingAll(last + " at offset 0", "checksum mismatch", "empty directory");
+  }
+
   private static void start(SimulatedFiles files) throws Exception {
     try (NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1)) {
       NodeLog.open(files, DIRECTORY, config(identity), new SteppedDriver(), e -> {}).close();

@@ -223,15 +223,21 @@ public final class NodeIdentity implements AutoCloseable {
     }
     in.flip();
     if (in.remaining() < FORMAT_1_BYTES || in.remaining() > MAX_BYTES) {
-      throw new LogDamagedException(
-          file, 0, "identity has an invalid length of " + in.remaining() + " bytes");
+      throw damaged(file, "identity has an invalid length of " + in.remaining() + " bytes");
     }
     int checked = in.getInt(in.limit() - Integer.BYTES);
     in.limit(in.limit() - Integer.BYTES);
     if (checked != checksum(in)) {
-      throw new LogDamagedException(file, 0, "checksum mismatch in the identity");
+      throw damaged(file, "checksum mismatch in the identity");
     }
     return decode(file, in, lock);
+  }
+
+  private static LogDamagedException damaged(Path file, String reason) {
+    return new LogDamagedException(
+        file,
+        0,
+        reason + ": restore that file, or start with an empty directory, as a new incarnation");
   }
 
   private static NodeIdentity decode(Path file, ByteBuffer in, Closeable lock) {

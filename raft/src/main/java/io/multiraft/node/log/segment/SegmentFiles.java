@@ -44,7 +44,13 @@ public final class SegmentFiles {
         found.valid.isEmpty() ? 0 : found.valid.get(found.valid.size() - 1).header().sequence();
     if (!found.invalid.isEmpty() && found.invalid.lastKey() > lastValid) {
       // The end of the log is unknown, and with it the last acknowledged writes.
-      throw found.invalid.get(found.invalid.lastKey());
+      LogDamagedException last = found.invalid.get(found.invalid.lastKey());
+      throw new LogDamagedException(
+          last.file(),
+          last.offset(),
+          last.reason()
+              + "; the end of the log is unknown: restore this segment, or start with an empty"
+              + " directory, as a new incarnation");
     }
     return found;
   }

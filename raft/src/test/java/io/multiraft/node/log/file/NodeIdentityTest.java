@@ -111,7 +111,8 @@ class NodeIdentityTest {
     try (NodeIdentity identity = NodeIdentity.open(FILES, parent, 4)) {
       assertThatThrownBy(() -> NodeLog.open(FILES, parent, NodeLogConfig.of(identity), e -> {}))
           .isInstanceOf(LogDamagedException.class)
-          .hasMessageContaining("all segments are missing");
+          .hasMessageContaining("all segments are missing")
+          .hasMessageContaining("empty directory");
     }
   }
 
@@ -125,12 +126,14 @@ class NodeIdentityTest {
       bad[i] ^= 0x10;
       Files.write(file, bad);
       assertThatThrownBy(() -> NodeIdentity.open(FILES, parent, 4))
+          .hasMessageContaining("empty directory")
           .isInstanceOfSatisfying(
               LogDamagedException.class, e -> assertThat(e.file()).isEqualTo(file));
     }
     Files.write(file, java.util.Arrays.copyOf(good, 20));
     assertThatThrownBy(() -> NodeIdentity.open(FILES, parent, 4))
-        .isInstanceOf(LogDamagedException.class);
+        .isInstanceOf(LogDamagedException.class)
+        .hasMessageContaining("empty directory");
   }
 
   @Test
