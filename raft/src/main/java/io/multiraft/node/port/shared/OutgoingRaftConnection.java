@@ -86,6 +86,9 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
 
   private boolean helloDropped;
 
+  /** Whether this connection is the one try without a hello, and has had no response yet. */
+  private boolean triesWithoutHello;
+
   OutgoingRaftConnection(
       String endpoint, NodeTransport transport, RaftPeering peering, RandomGenerator random) {
     this.endpoint = endpoint;
@@ -162,7 +165,8 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     certified = identity;
     lastHeardNanos = clock.getAsLong();
     if (helloDropped) {
-      helloDropped = false; // try once without hello
+      helloDropped = false;
+      triesWithoutHello = true;
       ready(null);
       return;
     }
@@ -224,12 +228,19 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     writer = new RequestWriter(endpoint, peering, waiting, sent, channel, hello);
     peer = writer.peer();
     state = State.READY;
+    if (!triesWithoutHello) {
+      succeeded();
+    }
+    writeWaiting();
+  }
+
+  private void succeeded() {
+    triesWithoutHello = false;
     backoff.succeeded();
     LOG.info(
         "Connected to {} ({})",
         endpoint,
         peer.map(known -> "node " + known.nodeId()).orElse("a NuRaft server"));
-    writeWaiting();
   }
 
   @Override
@@ -239,13 +250,17 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     }
     // With TLS, peers are nodes unless the program has said that NuRaft servers check metadata.
     helloDropped = state == State.HELLO && (certified.isEmpty() || peering.hasMeta());
-    if (state == State.READY || backoff.isUnused()) {
-      LOG.info("No connection to {}: {}", endpoint, why);
+    if (backoff.isUnused()) {
+      String hint = state == State.HELLO ? "; if it refuses this node, its log says why" : "";
+      LOG.info("No connection to {}: {}{}", endpoint, why, hint);
     }
     state = State.DISCONNECTED;
     channel = null;
     peer = Optional.empty();
-    backoff.failed();
+    if (!triesWithoutHello) { // else the next hello would wait twice
+      backoff.failed();
+    }
+    triesWithoutHello = false;
     sent.fail();
     waiting.fail();
   }
@@ -409,6 +424,9 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
         dialer.refuse(channel, "peer-meta", "the application rejected the metadata of a response");
         return;
       }
+      if (triesWithoutHello) {
+        succeeded();
+      }
       if (GoAwayFrame.matches(response)) {
         sent.failAfter(GoAwayFrame.lastRequestId(response));
         disconnected("it is shutting down");
@@ -445,7 +463,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      if (!failed && (state == State.READY || backoff.isUnused())) {
+      if (!failed && backoff.isUnused()) {
         LOG.warn("Connection to {} failed: {}", endpoint, cause.toString());
       }
       failed = true;

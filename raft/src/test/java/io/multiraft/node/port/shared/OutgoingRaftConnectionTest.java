@@ -46,6 +46,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -64,6 +66,19 @@ class OutgoingRaftConnectionTest {
   private final NodeRef peer = new NodeRef(2, new UUID(0, 2));
   private final RaftPeering peering =
       TestPeering.of(new RaftGroupDispatcher(groupId -> ResultCode.UNKNOWN_GROUP), true);
+  private final Logger logger = (Logger) LoggerFactory.getLogger(OutgoingRaftConnection.class);
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+  @BeforeEach
+  void listen() {
+    log.start();
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.detachAppender(log);
+  }
 
   /**
    * A node may die before it has answered the hello. It must not be taken for a NuRaft server,
@@ -276,10 +291,6 @@ class OutgoingRaftConnectionTest {
 
   @Test
   void warnsOnceOfConnectionThatFailsWithUnwrittenEntries() throws Exception {
-    Logger logger = (Logger) LoggerFactory.getLogger(OutgoingRaftConnection.class);
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    logger.addAppender(log);
     String endpoint;
     try (SocketTransport transport = new SocketTransport(1);
         PeerConnections connections =
@@ -292,15 +303,39 @@ class OutgoingRaftConnectionTest {
         socket.setSoLinger(true, 0);
       }
       last.outcome.get(60, TimeUnit.SECONDS);
-    } finally {
-      logger.detachAppender(log);
     }
 
+    assertThat(logged())
+        .filteredOn(line -> line.startsWith("Connection to " + endpoint + " failed"))
+        .hasSize(1);
+  }
+
+  /** A node closes the connection at the hello of one whose disk is an old copy. */
+  @Test
+  void saysOnceThatPeerClosesAtEachHello() throws Exception {
+    try (SocketTransport transport = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(transport, peering, RandomGenerator::getDefault);
+        ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      server.setSoTimeout(PATIENCE_MILLIS);
+      new Asking(connections, transport.nextLoop(), server.getLocalPort()).run();
+      for (int hellos = 0; hellos < 3; ) {
+        try (Socket socket = server.accept()) {
+          hellos += firstType(socket) == PING_CODE ? 1 : 0;
+        }
+      }
+
+      assertThat(logged())
+          .filteredOn(line -> line.contains("127.0.0.1:" + server.getLocalPort()))
+          .singleElement()
+          .asString()
+          .contains("its log says why");
+    }
+  }
+
+  private List<String> logged() {
     synchronized (log) { // other tests log meanwhile
-      assertThat(log.list)
-          .map(ILoggingEvent::getFormattedMessage)
-          .filteredOn(line -> line.startsWith("Connection to " + endpoint + " failed"))
-          .hasSize(1);
+      return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
     }
   }
 
