@@ -76,7 +76,7 @@ final class DiscardCommand implements Runnable {
       List<RetainedGroup> shown =
           nodes.stream().flatMap(node -> node.retainedGroups().stream()).toList();
       RetainedGroups groups = RetainedGroups.of(shown, Optional.ofNullable(namespace), retained);
-      if (isConfirmed(groups, cluster)) {
+      if (isConfirmed(groups, cluster, hintAtRetained(shown, groups))) {
         discard(kubectl, cluster, nodes, groups, shown);
       }
       if (document.isPresent()) {
@@ -96,18 +96,29 @@ final class DiscardCommand implements Runnable {
     }
   }
 
-  private boolean isConfirmed(RetainedGroups groups, Cluster cluster) {
+  /** A line about the groups that only --retained selects, or nothing. */
+  private String hintAtRetained(List<RetainedGroup> shown, RetainedGroups selected) {
+    int count =
+        RetainedGroups.of(shown, Optional.ofNullable(namespace), true).all().size()
+            - selected.all().size();
+    return count == 0
+        ? ""
+        : "%nNot counted: %s with deletionPolicy Retain. To include %s, add --retained"
+            .formatted(Selection.count(count, "group", "groups"), count == 1 ? "it" : "them");
+  }
+
+  private boolean isConfirmed(RetainedGroups groups, Cluster cluster, String hint) {
     int count = groups.all().size();
     String counted = Selection.count(count, "group", "groups");
     if (confirmed != null && confirmed != count) {
       throw new CommandFailure(
-          "%s keeps %s without a RaftGroup, not %,d. Nothing was deleted."
-              .formatted(cluster.name(), counted, confirmed));
+          "%s keeps %s without a RaftGroup, not %,d. Nothing was deleted.%s"
+              .formatted(cluster.name(), counted, confirmed, hint));
     }
     if (confirmed == null && !document.isPresent()) {
       PrintWriter out = spec.commandLine().getOut();
       if (count == 0) {
-        out.printf("%s keeps no such groups.%n", cluster.name());
+        out.printf("%s keeps no such groups.%s%n", cluster.name(), hint);
         return false;
       }
       out.printf(
@@ -115,7 +126,7 @@ final class DiscardCommand implements Runnable {
           cluster.name(),
           counted,
           Selection.abbreviate(groups.all().stream().map(RetainedGroup::path).toList()));
-      out.printf("To delete their data permanently, add --confirm=%d%n", count);
+      out.printf("To delete their data permanently, add --confirm=%d%s%n", count, hint);
     }
     return confirmed != null;
   }

@@ -31,7 +31,8 @@ final class LoadTable {
     }
     for (GroupLoad group : groups) {
       List<Cell> row = new ArrayList<>();
-      row.add(new Cell(group.ref().name(), TextStyle.NAME));
+      String mark = RetainedGroups.isKept(group.ref().uid()) ? " (kept)" : "";
+      row.add(new Cell(group.ref().name() + mark, TextStyle.NAME));
       if (namespaces) {
         row.add(Cell.of(group.ref().namespace()));
       }

@@ -58,6 +58,11 @@ record RetainedGroups(List<RetainedGroup> all) {
     }
   }
 
+  /** Whether a node's uid of a group says that it has no RaftGroup. */
+  static boolean isKept(String uid) {
+    return uid != null && uid.startsWith(RETAINED);
+  }
+
   /**
    * Selects the groups without a RaftGroup.
    *
@@ -69,7 +74,7 @@ record RetainedGroups(List<RetainedGroup> all) {
       Collection<RetainedGroup> shown, Optional<String> namespace, boolean withRetained) {
     TreeMap<Integer, RetainedGroup> byId = new TreeMap<>();
     shown.stream()
-        .filter(one -> one.uid().startsWith(RETAINED) && (withRetained || one.isOrphaned()))
+        .filter(one -> isKept(one.uid()) && (withRetained || one.isOrphaned()))
         .filter(one -> namespace.isEmpty() || namespace.get().equals(one.namespace()))
         .forEach(one -> byId.put(one.groupId(), one));
     return new RetainedGroups(List.copyOf(byId.values()));

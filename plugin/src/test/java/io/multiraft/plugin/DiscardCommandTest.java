@@ -51,6 +51,17 @@ class DiscardCommandTest {
   }
 
   @Test
+  void saysThatItLeavesOutRetainedGroups() {
+    Map<String, Object> retained =
+        Map.of("groupId", 3, "uid", "retained:u3", "name", "a", "namespace", "shop");
+    cluster.serve(0, "/v1/groups", count -> Map.of("groups", List.of(retained)));
+    String hint = "Not counted: 1 group with deletionPolicy Retain. To include it, add --retained";
+    assertThat(cluster.run("discard", "demo").out()).contains(hint);
+    assertThat(cluster.run("discard", "demo", "--confirm=1").err()).contains(hint);
+    assertThat(cluster.run("discard", "demo", "--retained").out()).doesNotContain("Not counted");
+  }
+
+  @Test
   void givesUpAfterTenConflicts() throws IOException {
     FakeCluster.Result result = cluster.run("discard", "demo", "--confirm=1");
     assertThat(result.exitCode()).isNotZero();

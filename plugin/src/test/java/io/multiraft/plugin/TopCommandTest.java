@@ -64,6 +64,19 @@ class TopCommandTest {
   }
 
   @Test
+  void marksAGroupThatIsKeptWithoutItsRaftGroup() throws IOException {
+    try (FakeCluster cluster = cluster(1)) {
+      Map<String, Object> kept =
+          Map.of("groupId", 99, "uid", "retained:old", "name", "team-0000", "namespace", "default");
+      cluster.serve(0, "/v1/usage", count -> Map.of("groups", List.of(kept)));
+      assertThat(cluster.run("top").out().lines().skip(1))
+          .satisfiesExactly(
+              line -> assertThat(line).matches("team-0000 +demo-1 .*"),
+              line -> assertThat(line).matches("team-0000 \\(kept\\) +none .*"));
+    }
+  }
+
+  @Test
   void showsTheBusiestGroupsFirst() throws IOException {
     try (FakeCluster cluster = cluster(3)) {
       assertThat(cluster.run("top").out())
