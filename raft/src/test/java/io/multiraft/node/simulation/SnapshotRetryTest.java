@@ -91,6 +91,18 @@ class SnapshotRetryTest {
   }
 
   @Test
+  void replacesSnapshotOfFormerOwner() {
+    String uid = nodes.member(leader).status().uid();
+    nodes.nodes.values().forEach(node -> node.groups().changeOwner(1, uid, "adopter"));
+    nodes.idle(10);
+
+    nodes.network.mendAll();
+    nodes.run(5 * WHILE_NANOS, Set.of());
+
+    assertThat(commitIndex(behind)).isEqualTo(commitIndex(leader));
+  }
+
+  @Test
   void followerWithHungDiskHoldsNoSendPermit() {
     int permits = ReplicaInspector.freeSendPermits(nodes.member(leader));
     nodes.network.mendAll();

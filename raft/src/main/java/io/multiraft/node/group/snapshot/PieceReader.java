@@ -21,6 +21,9 @@ final class PieceReader {
     T run() throws IOException;
   }
 
+  /** The length of a file, and the uid in its header. */
+  record Opened(long fileBytes, String uid) {}
+
   private final Executor workers;
   private final Executor loop;
   private final Consumer<IOException> onFailure;
@@ -34,12 +37,12 @@ final class PieceReader {
     this.onFailure = onFailure;
   }
 
-  /** Reports the length of the file. */
-  void open(StoredSnapshot stored, Consumer<Long> onOpened) {
+  void open(StoredSnapshot stored, Consumer<Opened> onOpened) {
     run(
         () -> {
+          String uid = stored.uid(); // first, as a snapshot at the same index may replace the file
           file = stored.openRaw();
-          return file.fileBytes();
+          return new Opened(file.fileBytes(), uid);
         },
         onOpened);
   }

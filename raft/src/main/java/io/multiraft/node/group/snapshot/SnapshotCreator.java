@@ -97,7 +97,7 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   private long awaitingSinceNanos;
 
-  /** Whether the newest snapshot could not be read, and is to be taken again. */
+  /** Whether the newest snapshot cannot be read or sent, and is to be taken again. */
   private boolean replacing;
 
   private boolean stopped;
@@ -239,15 +239,30 @@ public final class SnapshotCreator implements SnapshotCallback {
 
   /** If this unreadable snapshot is the newest, takes a new one, even at the same index. */
   void replace(SnapshotMeta meta) {
-    if (!stopped && saved.newestSnapshot().filter(meta::equals).isPresent()) {
+    if (isReplaceable(meta)) {
       LOG.warn(
           "{}: snapshot at index {} is damaged or unreadable; taking a new one",
           group,
           meta.index());
-      replacing = true;
-      if (!isPaused()) {
-        begin();
-      }
+      replaceNewest();
+    }
+  }
+
+  /** The same for an intact snapshot from before the group got its present uid. */
+  void replaceOfFormerOwner(SnapshotMeta meta) {
+    if (isReplaceable(meta)) {
+      replaceNewest();
+    }
+  }
+
+  private boolean isReplaceable(SnapshotMeta meta) {
+    return !stopped && saved.newestSnapshot().filter(meta::equals).isPresent();
+  }
+
+  private void replaceNewest() {
+    replacing = true;
+    if (!isPaused()) {
+      begin();
     }
   }
 

@@ -245,9 +245,15 @@ public final class SnapshotSender {
           || core.config().server(peer.serverId()).isEmpty();
     }
 
-    private void opened(long bytes) {
-      fileBytes = bytes;
-      permit.shrink(SnapshotResources.transferShares(bytes));
+    private void opened(PieceReader.Opened found) {
+      if (!found.uid().equals(group.uid())) { // the follower would refuse it
+        offered.values().removeIf(meta::equals);
+        creator.replaceOfFormerOwner(meta);
+        failed("it has the uid of a former owner");
+        return;
+      }
+      fileBytes = found.fileBytes();
+      permit.shrink(SnapshotResources.transferShares(fileBytes));
       runIfCurrent(this, this::requestOffset);
     }
 

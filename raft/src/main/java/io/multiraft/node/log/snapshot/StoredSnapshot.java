@@ -28,6 +28,17 @@ public record StoredSnapshot(SnapshotStore store, int groupId, long index, long 
   }
 
   /**
+   * Reads the uid that the group had when the snapshot was taken.
+   *
+   * @throws SnapshotDamagedException if the header is invalid
+   */
+  public String uid() throws IOException {
+    try (SnapshotReader reader = open()) {
+      return reader.header().uid();
+    }
+  }
+
+  /**
    * Opens the state.
    *
    * @throws SnapshotDamagedException if the header is invalid; later reads may throw it too
