@@ -316,7 +316,9 @@ final class GroupLocator implements AutoCloseable {
       } else {
         unreachableCount++;
         if (unreachableNodes.add(node)) {
-          LOG.warn("Node {} does not answer; calls for groups on it fail: {}", node, status);
+          // gRPC's description may go on with a stack trace
+          String why = status.toString().lines().findFirst().orElseThrow();
+          LOG.warn("Node {} does not answer; calls for groups on it fail: {}", node, why);
         }
       }
       if (pendingCount == 0) {

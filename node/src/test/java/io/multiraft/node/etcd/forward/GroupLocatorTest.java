@@ -10,20 +10,31 @@ import io.multiraft.node.port.EventLoopGroups;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 class GroupLocatorTest {
   private final EventLoopGroup loops = EventLoopGroups.start(1, new DefaultThreadFactory("test"));
+  private final Logger log = (Logger) LoggerFactory.getLogger(GroupLocator.class);
+  private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
+
+  @BeforeEach
+  void recordLog() {
+    lines.start();
+    log.addAppender(lines);
+  }
 
   @AfterEach
   void end() {
+    log.detachAppender(lines);
     loops.shutdownGracefully(0, 5, TimeUnit.SECONDS);
   }
 
@@ -48,10 +59,6 @@ class GroupLocatorTest {
 
   @Test
   void logsFailedNameLookupOnce() {
-    Logger log = (Logger) LoggerFactory.getLogger(GroupLocator.class);
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.start();
-    log.addAppender(lines);
     String tooLongForDns = "x".repeat(64) + ".svc:2379"; // fails without a DNS query
     try (GroupLocator locator = locator(tooLongForDns)) {
       long begin = System.nanoTime();
@@ -61,8 +68,20 @@ class GroupLocatorTest {
       }
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin);
       assertThat(lines.list).hasSizeBetween(1, (int) seconds + 1);
-    } finally {
-      log.detachAppender(lines);
+    }
+  }
+
+  @Test
+  void logsNodeThatIsDownInOneLine() throws Exception {
+    try (Socket notListening = new Socket()) {
+      notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+      String node = "127.0.0.1:" + notListening.getLocalPort();
+      try (GroupLocator locator = locator(node)) {
+        locator.locate("team-a.default").join();
+      }
+      assertThat(lines.list)
+          .singleElement()
+          .satisfies(line -> assertThat(line.getFormattedMessage()).contains(node).hasLineCount(1));
     }
   }
 }
