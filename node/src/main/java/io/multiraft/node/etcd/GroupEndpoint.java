@@ -1,6 +1,7 @@
 package io.multiraft.node.etcd;
 
 import io.multiraft.node.GroupStatus;
+import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.kv.KeyValueStateMachine;
@@ -26,8 +27,8 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
    * Returns the store to read from. Get it after the read barrier and do not keep it: the group
    * replaces it when it has to rebuild its state machine.
    *
-   * @throws io.multiraft.node.RaftException while the store is being rebuilt and older than what
-   *     clients may have read here
+   * @throws RaftException while the store is being rebuilt and older than what clients may have
+   *     read here
    */
   public KeyValueStateMachine restoredStore() {
     return (KeyValueStateMachine) server.restoredStateMachine();
@@ -83,6 +84,19 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
       }
     }
     return status.serverId() <= status.highestServerId(); // else it is about to join
+  }
+
+  /** Whether this is a new member that has not received the group's data yet. */
+  boolean awaitsData() {
+    if (server.outline().caughtUp() || server.status().commitIndex() > 0) {
+      return false;
+    }
+    try {
+      restoredStore();
+      return false; // a founding member
+    } catch (RaftException e) {
+      return true;
+    }
   }
 
   /** Returns {@code <group>.<namespace>}. */

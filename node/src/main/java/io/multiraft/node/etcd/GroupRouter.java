@@ -1,5 +1,6 @@
 package io.multiraft.node.etcd;
 
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.grpc.Attributes;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -95,6 +96,7 @@ public final class GroupRouter implements ServerInterceptor {
       GroupEndpoint group;
       try {
         group = selectGroup(own, metadata, authority);
+        checkHasData(group, call.getMethodDescriptor());
       } catch (GroupNotHereException e) {
         if (forwardedFor.isPresent()
             || !forwarder.knowsOtherNodes()
@@ -225,6 +227,20 @@ public final class GroupRouter implements ServerInterceptor {
     }
     servedGroups.add(group);
     return group;
+  }
+
+  /** Leaves calls to other members while a new one receives the data, which may take minutes. */
+  private void checkHasData(GroupEndpoint group, MethodDescriptor<?, ?> method)
+      throws GroupNotHereException {
+    if (forwarder.knowsOtherNodes() && group.awaitsData() && !isAboutMember(method)) {
+      throw new GroupNotHereException(GrpcStatus.STOPPED, group.qualifiedName());
+    }
+  }
+
+  /** {@link MemberReleases} asks each member with AuthStatus. */
+  private static boolean isAboutMember(MethodDescriptor<?, ?> method) {
+    return MaintenanceGrpc.SERVICE_NAME.equals(method.getServiceName())
+        || AuthStatus.METHOD.getFullMethodName().equals(method.getFullMethodName());
   }
 
   private GroupEndpoint findNamed(
