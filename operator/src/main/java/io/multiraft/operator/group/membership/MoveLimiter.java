@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits how many groups of a cluster get a new member at the same time: the loss of a node with a
- * thousand members must not make a thousand new ones catch up at once. A group without progress
- * stops counting after a while, so that it does not block the others. Thread-safe.
+ * thousand members must not make a thousand new ones catch up at once. A group that stays at one
+ * step stops counting after a while, so that it does not block the others. That includes a long
+ * catch-up: the nodes' streams do not tell it from a stuck one. Thread-safe.
  */
 final class MoveLimiter {
   static final int MAX_AT_ONCE = 16;
