@@ -199,17 +199,30 @@ public final class FakeNode {
 
   /** A group that no RaftGroup names. */
   public void plant(int groupId, String uid, String namespace, String groupName, String policy) {
+    plant(groupId, uid, namespace, groupName, policy, List.of(this));
+  }
+
+  /** This node's member of such a group, which has a voter on each of these nodes. */
+  public void plant(
+      int groupId,
+      String uid,
+      String namespace,
+      String groupName,
+      String policy,
+      List<FakeNode> voters) {
     synchronized (fleet) {
       ObjectNode request = JSON.createObjectNode();
       request.put("groupId", groupId).put("uid", uid).put("name", groupName);
       request.put("namespace", namespace).put("deletionPolicy", policy).put("mode", "bootstrap");
-      request
-          .putArray("members")
-          .addObject()
-          .put("serverId", 1)
-          .put("nodeId", nodeId())
-          .put("incarnation", incarnation)
-          .put("address", address());
+      ArrayNode members = request.putArray("members");
+      for (FakeNode voter : voters) {
+        members
+            .addObject()
+            .put("serverId", voters.indexOf(voter) + 1)
+            .put("nodeId", voter.nodeId())
+            .put("incarnation", voter.incarnation)
+            .put("address", voter.address());
+      }
       add(request);
       fleet.settle();
     }

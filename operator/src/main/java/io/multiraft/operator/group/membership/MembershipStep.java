@@ -373,6 +373,23 @@ public final class MembershipStep {
         .collect(Collectors.joining(", "));
   }
 
+  /**
+   * Notes what retained groups that need no {@link #advance} would leave unnoticed: that their
+   * nodes are back, and how many members they have there.
+   */
+  public void observeNodes(ClusterKey key, List<NodeView> views) {
+    Set<String> refused = NodeView.refused(views);
+    Map<Integer, Integer> retained = new HashMap<>();
+    for (NodeView view : views) {
+      if (view.isSynced() && !refused.contains(view.podName())) {
+        unreachableTimes.unreachableFor(key, view.podName(), false, nanoClock.getAsLong());
+      }
+      int members = (int) view.groups().stream().filter(GroupDocument::isRetained).count();
+      view.identity().ifPresent(node -> retained.put(node.nodeId(), members));
+    }
+    counts.setRetained(key, retained);
+  }
+
   /** Frees the slot of a group that needs no further {@link #advance}. */
   public void endMove(GroupDocument leader) {
     moves.end(leader.uid());
@@ -387,6 +404,7 @@ public final class MembershipStep {
   public void forget(ClusterKey cluster) {
     unreachableTimes.forget(cluster);
     moves.forget(cluster);
+    counts.setRetained(cluster, Map.of());
   }
 
   /** Forgets a deleted group. */

@@ -39,6 +39,7 @@ public final class RetainedMembers {
       return;
     }
     List<NodeView> views = observer.views(key);
+    membershipStep.observeNodes(key, views);
     Set<Integer> kept = new TreeSet<>();
     for (NodeView view : views) {
       view.groups().stream()

@@ -9,13 +9,14 @@ import java.util.function.IntUnaryOperator;
 
 /**
  * Counts the members planned on each node. A plan counts from the moment it is made, before nodes
- * or the informer's cache show it.
+ * or the informer's cache show it. Members of groups that are kept without a RaftGroup count too.
  */
 public final class ReplicaCounts {
   private record Planned(ClusterKey cluster, List<Integer> nodeIds) {}
 
   private final Map<String, Planned> byGroupUid = new HashMap<>();
   private final Map<ClusterKey, Map<Integer, Integer>> counts = new HashMap<>();
+  private final Map<ClusterKey, Map<Integer, Integer>> retained = new HashMap<>();
 
   /** Sets the nodes of a group's members. */
   public synchronized void put(ClusterKey cluster, String groupUid, List<Integer> nodeIds) {
@@ -26,6 +27,15 @@ public final class ReplicaCounts {
     }
     add(before, -1);
     add(planned, 1);
+  }
+
+  /** Sets how many members of groups without a RaftGroup each node has, by node id. */
+  public synchronized void setRetained(ClusterKey cluster, Map<Integer, Integer> members) {
+    if (members.isEmpty()) {
+      retained.remove(cluster);
+    } else {
+      retained.put(cluster, Map.copyOf(members));
+    }
   }
 
   /**
@@ -49,7 +59,8 @@ public final class ReplicaCounts {
   }
 
   public synchronized int replicas(ClusterKey cluster, int nodeId) {
-    return counts.getOrDefault(cluster, Map.of()).getOrDefault(nodeId, 0);
+    return counts.getOrDefault(cluster, Map.of()).getOrDefault(nodeId, 0)
+        + retained.getOrDefault(cluster, Map.of()).getOrDefault(nodeId, 0);
   }
 
   private void add(Planned planned, int change) {

@@ -103,7 +103,7 @@ class FormerGroupReadsTest {
               observer,
               null,
               new FormerOwners(api.client(), observer, owners, deleted, System::nanoTime),
-              new RetainedMembers(observer, index, null),
+              RetainedMembersTest.withoutCommands(observer, index),
               new FormerGroups(name -> {}),
               index,
               Duration.ofHours(1),

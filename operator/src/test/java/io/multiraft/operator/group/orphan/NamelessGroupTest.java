@@ -85,7 +85,7 @@ class NamelessGroupTest {
               observer,
               null,
               new FormerOwners(api.client(), observer, null, null, System::nanoTime),
-              new RetainedMembers(observer, index, null),
+              RetainedMembersTest.withoutCommands(observer, index),
               new FormerGroups(name -> {}),
               index,
               Duration.ZERO,

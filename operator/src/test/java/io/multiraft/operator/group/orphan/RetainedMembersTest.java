@@ -16,9 +16,11 @@ import io.multiraft.operator.fake.FakeNode;
 import io.multiraft.operator.group.CachedGroups;
 import io.multiraft.operator.group.calls.NodeCalls;
 import io.multiraft.operator.group.membership.DesiredMembership;
+import io.multiraft.operator.group.membership.MembershipStep;
 import io.multiraft.operator.group.model.GroupIndex;
 import io.multiraft.operator.group.model.GroupMembers;
 import io.multiraft.operator.group.model.ObservedReplica;
+import io.multiraft.operator.group.placement.ReplicaCounts;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeObserver;
 import io.multiraft.operator.observe.NodeView;
@@ -41,6 +43,15 @@ class RetainedMembersTest {
     return Serialization.unmarshal(
         "metadata: {namespace: default, name: demo}\nspec: %s\nstatus: %s".formatted(spec, status),
         RaftCluster.class);
+  }
+
+  /** Fails when it changes members. */
+  static RetainedMembers withoutCommands(NodeObserver observer, GroupIndex index) {
+    return new RetainedMembers(
+        observer,
+        index,
+        new MembershipStep(
+            observer, null, new ReplicaCounts(), null, null, name -> {}, System::nanoTime));
   }
 
   private static GroupDocument replica(int serverId) {
@@ -98,7 +109,7 @@ class RetainedMembersTest {
               observer,
               calls,
               new FormerOwners(api.client(), observer, null, null, System::nanoTime),
-              new RetainedMembers(observer, index, null), // which fails when it changes members
+              withoutCommands(observer, index),
               new FormerGroups(name -> {}),
               index,
               Duration.ZERO,
@@ -140,8 +151,8 @@ class RetainedMembersTest {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> observer.views(DEMO).stream().allMatch(NodeView::isSynced));
-      RetainedMembers withoutStep = new RetainedMembers(observer, index, null);
-      assertThatCode(() -> withoutStep.moveMembers(DEMO, Set.of())).doesNotThrowAnyException();
+      RetainedMembers members = withoutCommands(observer, index);
+      assertThatCode(() -> members.moveMembers(DEMO, Set.of())).doesNotThrowAnyException();
     } finally {
       executor.shutdownNow();
     }
