@@ -1,5 +1,7 @@
 package io.multiraft.node.dev;
 
+import io.multiraft.node.log.file.LogDamagedException;
+import io.multiraft.node.log.file.NodeIdentityException;
 import io.multiraft.node.process.NodeProcess;
 import io.multiraft.node.runtime.MultiraftNode;
 import java.io.FileOutputStream;
@@ -99,7 +101,7 @@ public final class DevCommand implements Callable<Integer> {
       return cluster.nodes() == 1
           ? runOne(directory, cluster, screen)
           : runMany(directory, cluster, screen);
-    } catch (IOException e) {
+    } catch (IOException | LogDamagedException | NodeIdentityException e) {
       System.err.println("multiraft-node dev: " + NodeProcess.describe(e));
       return CommandLine.ExitCode.SOFTWARE;
     }

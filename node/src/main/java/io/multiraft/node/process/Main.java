@@ -7,6 +7,8 @@ import io.multiraft.node.dev.DevCommand.RunningNode;
 import io.multiraft.node.dev.GroupPorts;
 import io.multiraft.node.etcd.EtcdServerConfig;
 import io.multiraft.node.etcd.forward.NodeAddresses;
+import io.multiraft.node.log.file.LogDamagedException;
+import io.multiraft.node.log.file.NodeIdentityException;
 import io.multiraft.node.runtime.MultiraftNode;
 import io.multiraft.node.runtime.NodeServices;
 import io.multiraft.node.single.SingleCommand;
@@ -110,7 +112,7 @@ public final class Main implements Callable<Integer> {
     RunningNode running;
     try {
       running = start();
-    } catch (IOException e) {
+    } catch (IOException | LogDamagedException | NodeIdentityException e) {
       Logger log = LoggerFactory.getLogger(Main.class);
       log.error("Cannot start: {}", NodeProcess.describe(e));
       log.debug("Cannot start", e);

@@ -14,7 +14,7 @@ public final class NodeProcess {
   private NodeProcess() {}
 
   /** Says why a node cannot start. The message of these exceptions is only the file's name. */
-  public static String describe(IOException failure) {
+  public static String describe(Exception failure) {
     if (failure instanceof AccessDeniedException) {
       return failure.getMessage() + ": permission denied";
     }

@@ -7,6 +7,8 @@ import io.multiraft.node.PortService;
 import io.multiraft.node.RaftLauncher;
 import io.multiraft.node.RaftMember;
 import io.multiraft.node.SnapshotConfig;
+import io.multiraft.node.log.file.LogDamagedException;
+import io.multiraft.node.log.file.NodeIdentityException;
 import io.multiraft.node.port.HostPort;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.process.NodeProcess;
@@ -134,7 +136,7 @@ public final class SingleCommand implements Callable<Integer> {
     RaftLauncher launcher;
     try {
       launcher = launch();
-    } catch (IOException e) {
+    } catch (IOException | LogDamagedException | NodeIdentityException e) {
       LOG.error("Cannot start: {}", NodeProcess.describe(e));
       LOG.debug("Cannot start", e);
       return CommandLine.ExitCode.SOFTWARE;

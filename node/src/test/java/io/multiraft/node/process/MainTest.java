@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.multiraft.node.NodeConfig;
 import io.multiraft.node.NodeVersion;
 import io.multiraft.node.SnapshotConfig;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,5 +108,21 @@ class MainTest {
   private static Object valueOf(CommandLine command, String option, String... arguments) {
     command.parseArgs(arguments);
     return command.getCommandSpec().findOption(option).getValue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"identity", "wal/0000000000000001.seg"})
+  void unusableDataDirectoryIsNoCrash(String file, @TempDir Path data) throws IOException {
+    Files.createDirectories(data.resolve(file).getParent());
+    Files.writeString(data.resolve(file), "damaged");
+    StringWriter errors = new StringWriter();
+
+    int exitCode =
+        Main.command()
+            .setErr(new PrintWriter(errors))
+            .execute("--data=" + data, "--node-id=1", "--listen=127.0.0.1:0");
+
+    assertThat(exitCode).isEqualTo(1);
+    assertThat(errors.toString()).as("stack trace").isEmpty();
   }
 }
