@@ -96,7 +96,7 @@ final class Members {
           && !contains(status.members(), serverId)) {
         world.trace(node.id(), () -> "member %d of group %d goes".formatted(serverId, group.id()));
         node.groups()
-            .remove(group.id(), group.uid(), OptionalInt.of(serverId))
+            .remove(group.id(), group.uidOn(node), OptionalInt.of(serverId))
             .thenRun(() -> counts.add(Rule.REMOVED_MEMBERS_DATA_DELETED));
       }
     }

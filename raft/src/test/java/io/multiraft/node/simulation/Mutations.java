@@ -129,6 +129,11 @@ final class Mutations {
               "long commitIndex = Math.min(leaderCommit, coveredIndex);",
               "long commitIndex = Math.min(leaderCommit, log.lastIndex());"),
           new Mutation(
+              "a snapshot of a former owner is sent",
+              "group/snapshot/SnapshotSender",
+              "if (!found.uid().equals(group.uid())) {",
+              "if (found.uid().isEmpty()) {"),
+          new Mutation(
               "a late request truncates acknowledged entries",
               "raft/core/FollowerLog",
               "boolean same = index <= log.lastIndex() && log.term(index) =="

@@ -13,9 +13,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Creates and removes groups, and repeats each request until the node has done it. */
+/** Creates, hands over and removes groups, and repeats each request until the node has done it. */
 final class Operator {
   private static final long RETRY_NANOS = 50 * World.MILLI;
+  private static final long OWNER_NANOS = 200 * World.MILLI;
   private static final int MAX_GROUPS = 6;
 
   private final World world;
@@ -59,6 +60,7 @@ final class Operator {
     counts.add(Rule.GROUP_ADDED);
     world.trace(0, () -> "group " + group.id() + " is made of nodes " + members.keySet());
     ids.forEach(id -> add(group, nodes.get(id)));
+    changeOwners(group);
     onCreated.accept(group);
   }
 
@@ -77,7 +79,8 @@ final class Operator {
         .thenAccept(
             results ->
                 world.require(
-                    !(results.get(0) instanceof AddResult.Refused),
+                    !(results.get(0) instanceof AddResult.Refused refused)
+                        || refused.why().refusal() == Refusal.OTHER_UID, // it has it already
                     "node %s refuses group %s: %s",
                     node.id(),
                     group.id(),
@@ -137,6 +140,28 @@ final class Operator {
     }
   }
 
+  /** Gives a group a new owner now and then. Its nodes learn of it one by one. */
+  private void changeOwners(SimulatedGroup group) {
+    world.after(
+        world.random().nextLong(OWNER_NANOS),
+        () -> {
+          if (group.isRemoving()) {
+            return;
+          }
+          if (!over && world.chance(0.03)) {
+            group.changeOwner();
+          }
+          SimulatedNode node = nodes.get(1 + world.random().nextInt(nodes.size()));
+          if (node.isUp() && !group.uidOn(node).equals(group.uid())) {
+            world.trace(node.id(), () -> "group " + group.id() + " gets uid " + group.uid());
+            node.groups()
+                .changeOwner(group.id(), group.uidOn(node), group.uid())
+                .thenRun(() -> counts.add(Rule.OWNER_CHANGED));
+          }
+          changeOwners(group);
+        });
+  }
+
   /** Some group comes or goes. */
   void change() {
     if (over) {
@@ -164,7 +189,7 @@ final class Operator {
     int life = node.life();
     boolean[] done = new boolean[1];
     node.groups()
-        .remove(group.id(), group.uid(), OptionalInt.empty())
+        .remove(group.id(), group.uidOn(node), OptionalInt.empty())
         .thenRun(
             () -> {
               if (node.isUp() && node.life() == life) {

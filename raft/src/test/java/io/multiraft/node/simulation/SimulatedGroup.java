@@ -1,5 +1,6 @@
 package io.multiraft.node.simulation;
 
+import io.multiraft.node.GroupStatus;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.replica.ReplicaInspector;
 import io.multiraft.node.log.GroupLog;
@@ -33,6 +34,7 @@ final class SimulatedGroup {
   private ClusterConfig config;
   private boolean changed;
   private int lastServerId;
+  private int owners;
   private boolean removing;
 
   /**
@@ -60,7 +62,16 @@ final class SimulatedGroup {
   }
 
   String uid() {
-    return "uid-" + id;
+    return "uid-" + id + (owners == 0 ? "" : "-" + owners);
+  }
+
+  /** Its uid on a node, which may not know the present owner yet. */
+  String uidOn(SimulatedNode node) {
+    return node.groups().status(id).map(GroupStatus::uid).orElse(uid());
+  }
+
+  void changeOwner() {
+    owners++;
   }
 
   /** Those it was made with, by node id. */
