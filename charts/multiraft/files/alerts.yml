@@ -46,6 +46,12 @@
   labels: {severity: warning}
   annotations:
     summary: '{{ $value }} Raft groups have lost a member, and no node can take its place.'
+- alert: MultiraftMemberChangeIsSlow
+  expr: max(multiraft_operator_member_change_seconds) > 3600
+  for: 5m
+  labels: {severity: warning}
+  annotations:
+    summary: A Raft group has been changing its members for {{ $value | humanizeDuration }}; a new member may not catch up.
 - alert: MultiraftGroupsOrphaned
   expr: max by (reason) (multiraft_operator_health{reason=~"OrphanedGroups|FormerGroupKept"}) > 0
   for: 10m

@@ -76,6 +76,11 @@ final class OperatorMetrics implements Metrics {
         .callback(this::longestDue)
         .register(registry.getPrometheusRegistry());
     GaugeWithCallback.builder()
+        .name("multiraft_operator_member_change_seconds")
+        .help("Longest time for which a RaftGroup has been changing its members, or waiting to")
+        .callback(this::longestMemberChange)
+        .register(registry.getPrometheusRegistry());
+    GaugeWithCallback.builder()
         .name("multiraft_operator_health")
         .help("Resources by the reason of their condition Healthy; NoProblems when it is True")
         .labelNames("kind", "reason")
@@ -172,6 +177,26 @@ final class OperatorMetrics implements Metrics {
             && status.nextTime() != null
             && Conditions.isTrue(status.conditions(), ConditionType.HEALTHY);
     return waits ? Duration.between(Instant.parse(status.nextTime()), now).toSeconds() : 0;
+  }
+
+  private void longestMemberChange(GaugeWithCallback.Callback gauge) {
+    Controller<?> groups = controllers.get(HasMetadata.getKind(RaftGroup.class));
+    if (groups != null) {
+      Instant now = Instant.now();
+      gauge.call(
+          (double)
+              conditions(groups)
+                  .mapToLong(all -> secondsChangingMembers(all, now))
+                  .reduce(0, Math::max));
+    }
+  }
+
+  static long secondsChangingMembers(List<Condition> conditions, Instant now) {
+    return Conditions.find(conditions, ConditionType.RECONCILING)
+        .filter(reconciling -> reconciling.reason().equals(Reason.CHANGING_MEMBERS.text()))
+        .map(changing -> Instant.parse(changing.lastTransitionTime()))
+        .map(since -> Duration.between(since, now).toSeconds())
+        .orElse(0L);
   }
 
   private void countReasons(GaugeWithCallback.Callback gauge) {

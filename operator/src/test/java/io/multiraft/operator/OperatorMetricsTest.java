@@ -71,6 +71,20 @@ class OperatorMetricsTest {
     assertThat(OperatorMetrics.secondsDue(null, now)).isZero();
   }
 
+  @Test
+  void changeOfMembersLastsFromItsFirstStep() {
+    Instant now = Instant.EPOCH.plusSeconds(90);
+    Finding adding = Finding.yes(ConditionType.RECONCILING, Reason.CHANGING_MEMBERS, "adding");
+    Finding waiting = Finding.yes(ConditionType.RECONCILING, Reason.CHANGING_MEMBERS, "waiting");
+    Finding other = Finding.yes(ConditionType.RECONCILING, Reason.BOOTSTRAPPING, "demo-0");
+    List<Condition> begun = Conditions.merge(null, List.of(adding), 1, Instant.EPOCH);
+
+    assertThat(List.of(List.of(waiting), List.of(other), List.<Finding>of()))
+        .map(found -> Conditions.merge(begun, found, 1, now))
+        .map(conditions -> OperatorMetrics.secondsChangingMembers(conditions, now))
+        .containsExactly(90L, 0L, 0L);
+  }
+
   private static RaftBackupStatus backup(String nextTime, Finding health) {
     return new RaftBackupStatus(
         1L, null, nextTime, null, Conditions.merge(null, List.of(health), 1, Instant.EPOCH));

@@ -44,6 +44,9 @@ final class ChartMonitoring {
               entry("MultiraftGroupsFillUp", now -> shortOfSpace(now, "low")),
               entry("MultiraftNoSpareNode", now -> health(now, "RaftGroup", Reason.NO_SPARE_NODE)),
               entry(
+                  "MultiraftMemberChangeIsSlow",
+                  now -> now.with("multiraft_operator_member_change_seconds", Map.of(), 4_000)),
+              entry(
                   "MultiraftGroupsOrphaned",
                   now -> health(now, "RaftCluster", Reason.ORPHANED_GROUPS)),
               entry("MultiraftBackupsFail", now -> health(now, "RaftBackup", Reason.BACKUP_FAILED)),
