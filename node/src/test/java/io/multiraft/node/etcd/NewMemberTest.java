@@ -4,15 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import io.etcd.jetcd.api.AuthEnableResponse;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import io.multiraft.node.etcd.forward.NodeAddresses;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,17 +35,46 @@ class NewMemberTest {
     fresh.caughtUp = false;
     fresh.restoring = awaitsData;
     try (EtcdPort other = new EtcdPort(Optional.empty(), 60_000, old);
-        EtcdPort port =
-            new EtcdPort(
-                GROUP, 60_000, NodeAddresses.of(List.of("127.0.0.1:" + other.port())), fresh)) {
+        EtcdPort port = forwardingTo(other, fresh)) {
       put(port);
     }
     assertThat(awaitsData ? fresh.appends : old.appends).isZero();
   }
 
+  @Test
+  void answersCallsAboutItselfWhileItAwaitsTheData() throws Exception {
+    InMemoryGroup fresh = new InMemoryGroup(7, "team-a");
+    fresh.caughtUp = false;
+    fresh.restoring = true;
+    fresh.term = 5;
+    fresh.onReadBarrier = () -> fresh.restoring = false; // the data arrives
+    try (EtcdPort other = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        EtcdPort port = forwardingTo(other, fresh)) {
+      ManagedChannel channel = connect(port);
+      try {
+        StatusResponse status =
+            MaintenanceGrpc.newBlockingStub(channel).status(StatusRequest.getDefaultInstance());
+        assertThat(status.getRaftTerm()).isEqualTo(fresh.term);
+        AuthEnableResponse auth =
+            ClientCalls.blockingUnaryCall(
+                channel, AuthStatus.METHOD, CallOptions.DEFAULT, Empty.getDefaultInstance());
+        assertThat(auth.getHeader().getRaftTerm()).isEqualTo(fresh.term);
+      } finally {
+        channel.shutdownNow();
+      }
+    }
+  }
+
+  private static EtcdPort forwardingTo(EtcdPort other, InMemoryGroup own) throws Exception {
+    return new EtcdPort(GROUP, 60_000, NodeAddresses.of(List.of("127.0.0.1:" + other.port())), own);
+  }
+
+  private static ManagedChannel connect(EtcdPort port) {
+    return NettyChannelBuilder.forAddress("127.0.0.1", port.port()).usePlaintext().build();
+  }
+
   private static void put(EtcdPort port) {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", port.port()).usePlaintext().build();
+    ManagedChannel channel = connect(port);
     PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
     try {
       // The search may time out on a busy machine.
