@@ -2,6 +2,7 @@ package io.multiraft.node.etcd.forward;
 
 import com.google.protobuf.MessageLite;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Context;
@@ -59,6 +60,12 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
 
   private ClientCall<Q, R> node;
   private int attempts;
+
+  /** Of the latest attempt; null before the first. */
+  private NodeListener listener;
+
+  /** Stays 0 unless this is a LeaseKeepAlive stream. */
+  private int unansweredRenewals;
 
   /** Messages from the client; null once the call can no longer be sent to another node. */
   private List<Q> replayMessages = new ArrayList<>();
@@ -145,8 +152,10 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       Metadata sent = new Metadata();
       sent.merge(headers);
       node = call;
+      listener = new NodeListener(address, call);
+      probeIfRenewalsWait();
       // from here on, onClose may run on this thread and clear or replace the field
-      call.start(new NodeListener(address, call), sent);
+      call.start(listener, sent);
       replayMessages.forEach(call::sendMessage);
       if (halfClosed) {
         call.halfClose();
@@ -194,10 +203,21 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     if (replayMessages != null) {
       addToReplay(message);
     }
+    if (renewsLeases()) {
+      unansweredRenewals++;
+    }
     if (node != null) {
+      probeIfRenewalsWait();
       node.sendMessage(message);
     }
     requestFromClient();
+  }
+
+  /** A lease may expire before gRPC's keepalive finds a silent node. */
+  private void probeIfRenewalsWait() {
+    if (unansweredRenewals > 0) {
+      locator.onAwaitingAnswer(listener.address, listener);
+    }
   }
 
   /** On its event loop, the client's next message may arrive before this returns. */
@@ -258,6 +278,10 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
     return client.getMethodDescriptor().getType().serverSendsOneMessage();
   }
 
+  private boolean renewsLeases() {
+    return client.getMethodDescriptor() == LeaseGrpc.getLeaseKeepAliveMethod();
+  }
+
   private boolean mayWrite() {
     return hasOneResponse() && client.getMethodDescriptor() != KVGrpc.getRangeMethod();
   }
@@ -279,13 +303,36 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
   }
 
   /** Receives the node's response. */
-  private final class NodeListener extends ClientCall.Listener<R> {
+  private final class NodeListener extends ClientCall.Listener<R> implements NodeProbes.Waiter {
     private final InetSocketAddress address;
     private final ClientCall<Q, R> nodeCall;
 
     NodeListener(InetSocketAddress address, ClientCall<Q, R> nodeCall) {
       this.address = address;
       this.nodeCall = nodeCall;
+    }
+
+    @Override
+    public boolean awaitsAnswer() {
+      synchronized (ForwardedCall.this) {
+        return !ended && unansweredRenewals > 0;
+      }
+    }
+
+    /** The client resumes on another member. Without one it stays: the node may only be busy. */
+    @Override
+    public void onNodeSilent() {
+      locator.locate(group).thenAccept(this::cancelIfElsewhere);
+    }
+
+    private void cancelIfElsewhere(GroupLocator.Location location) {
+      synchronized (ForwardedCall.this) {
+        if (awaitsAnswer()
+            && location instanceof GroupLocator.Location.Node other
+            && !other.address().equals(address)) {
+          nodeCall.cancel("the node is silent", null);
+        }
+      }
     }
 
     @Override
@@ -303,6 +350,9 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       synchronized (ForwardedCall.this) {
         if (ended) {
           return;
+        }
+        if (renewsLeases()) {
+          unansweredRenewals--;
         }
       }
       client.sendMessage(message); // may take long, and event loops need the lock

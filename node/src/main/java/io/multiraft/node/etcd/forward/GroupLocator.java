@@ -177,6 +177,11 @@ final class GroupLocator implements AutoCloseable {
     probes.schedule(node);
   }
 
+  /** A running call is sending a message that this node must answer. */
+  void onAwaitingAnswer(InetSocketAddress node, NodeProbes.Waiter call) {
+    probes.scheduleIfUnanswered(node, call);
+  }
+
   /** Resolves the nodes' addresses, at most once a second. */
   private synchronized CompletableFuture<List<InetSocketAddress>> addresses() {
     long now = System.nanoTime();

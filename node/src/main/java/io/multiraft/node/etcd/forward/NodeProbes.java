@@ -11,6 +11,9 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.multiraft.node.etcd.transport.ForwardHeaders;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -27,10 +30,18 @@ final class NodeProbes {
   static final int INTERVAL_SECONDS = 1;
   private static final int ANSWER_SECONDS = 2;
 
+  /** A running call that has sent a message to a node. */
+  interface Waiter {
+    boolean awaitsAnswer();
+
+    void onNodeSilent();
+  }
+
   private final Executor afterInterval;
   private final Function<InetSocketAddress, ManagedChannel> channels;
   private final Consumer<InetSocketAddress> onSilent;
   private final Set<InetSocketAddress> scheduled = ConcurrentHashMap.newKeySet();
+  private final Map<InetSocketAddress, Set<Waiter>> waiters = new ConcurrentHashMap<>();
 
   NodeProbes(
       Executor afterInterval,
@@ -44,12 +55,36 @@ final class NodeProbes {
   /** Probes the node soon, once for all calls until then. */
   void schedule(InetSocketAddress node) {
     if (scheduled.add(node)) {
-      afterInterval.execute(() -> probe(node));
+      afterInterval.execute(
+          () -> {
+            scheduled.remove(node);
+            probe(node, List.of());
+          });
     }
   }
 
-  private void probe(InetSocketAddress node) {
-    scheduled.remove(node);
+  /** Probes the node soon, unless all its waiters have their answers by then. */
+  void scheduleIfUnanswered(InetSocketAddress node, Waiter waiter) {
+    waiters.compute(
+        node,
+        (key, known) -> {
+          Set<Waiter> all = known == null ? new HashSet<>() : known;
+          if (all.isEmpty()) {
+            afterInterval.execute(() -> probeIfUnanswered(node));
+          }
+          all.add(waiter);
+          return all;
+        });
+  }
+
+  private void probeIfUnanswered(InetSocketAddress node) {
+    List<Waiter> unanswered = waiters.remove(node).stream().filter(Waiter::awaitsAnswer).toList();
+    if (!unanswered.isEmpty()) {
+      probe(node, unanswered);
+    }
+  }
+
+  private void probe(InetSocketAddress node, List<Waiter> unanswered) {
     Metadata headers = new Metadata();
     headers.put(ForwardHeaders.FORWARDED, ForwardHeaders.ANY_GROUP); // not counted as a request
 
@@ -61,6 +96,7 @@ final class NodeProbes {
         (status, trailers) -> {
           if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
             onSilent.accept(node);
+            unanswered.forEach(Waiter::onNodeSilent);
           }
         });
   }

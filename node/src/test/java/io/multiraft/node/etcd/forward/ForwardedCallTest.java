@@ -7,6 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.LeaseKeepAliveRequest;
+import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.PutResponse;
 import io.etcd.jetcd.api.RangeRequest;
@@ -375,6 +378,80 @@ class ForwardedCallTest {
       probes.remove().run();
       await().atMost(60, TimeUnit.SECONDS).until(() -> locator.locate(GROUP) != place);
       assertThat(locator.locate(GROUP).join()).as("no other node has it").isEqualTo(place.join());
+    }
+  }
+
+  /** A LeaseKeepAlive stream whose first renewal was answered. */
+  private final class Renewals extends IncomingCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
+    private final BlockingQueue<LeaseKeepAliveResponse> answers = new LinkedBlockingQueue<>();
+    private final ForwardedCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call;
+
+    Renewals(GroupLocator locator, ClientChannels links) throws InterruptedException {
+      super(LeaseGrpc.getLeaseKeepAliveMethod(), links);
+      onResponse = answers::add;
+      call = start(locator, this, null);
+      renew();
+      requireNonNull(answers.poll(1, TimeUnit.MINUTES), "an answer");
+    }
+
+    void renew() {
+      call.onMessage(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+    }
+  }
+
+  @Test
+  void onlyUnansweredRenewalsLeaveASilentNode() throws Exception {
+    try (EtcdPort first = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        EtcdPort second = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(first, second);
+        ClientChannels links = new ClientChannels(channels)) {
+      InetSocketAddress address = ((GroupLocator.Location.Node) find(locator).join()).address();
+      Renewals answered = new Renewals(locator, links);
+      Renewals unanswered = new Renewals(locator, links);
+      (address.getPort() == first.port() ? first : second).stopReading();
+      ClientPut write = new ClientPut(links);
+      put(locator, write);
+
+      await("a renewal gets no answer, and the other node answers in time")
+          .atMost(60, TimeUnit.SECONDS)
+          .until(
+              () -> {
+                unanswered.renew();
+                runProbes();
+                return unanswered.closed.isDone();
+              });
+
+      assertThat(unanswered.closed.get().getDescription()).isEqualTo("etcdserver: server stopped");
+      // a lost connection would have ended them too
+      loops.submit(() -> {}).get(1, TimeUnit.MINUTES);
+      assertThat(answered.closed).isNotDone();
+      assertThat(write.closed).isNotDone();
+    }
+  }
+
+  @Test
+  void renewalsStayWithTheOnlyMemberThoughItIsSilent() throws Exception {
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(channels)) {
+      CompletableFuture<GroupLocator.Location> place = find(locator);
+      Renewals stream = new Renewals(locator, links);
+      node.stopReading();
+
+      stream.renew();
+      runProbes();
+
+      await().atMost(60, TimeUnit.SECONDS).until(() -> locator.locate(GROUP) != place);
+      locator.locate(GROUP).join();
+      loops.submit(() -> {}).get(1, TimeUnit.MINUTES); // after the search
+      loops.submit(() -> {}).get(1, TimeUnit.MINUTES); // after a cancellation
+      assertThat(stream.closed).isNotDone();
+    }
+  }
+
+  private void runProbes() {
+    for (Runnable probe = probes.poll(); probe != null; probe = probes.poll()) {
+      probe.run();
     }
   }
 
