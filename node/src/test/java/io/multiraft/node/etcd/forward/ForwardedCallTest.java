@@ -382,7 +382,8 @@ class ForwardedCallTest {
   }
 
   /** A LeaseKeepAlive stream whose first renewal was answered. */
-  private final class Renewals extends IncomingCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
+  private static final class Renewals
+      extends IncomingCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {
     private final BlockingQueue<LeaseKeepAliveResponse> answers = new LinkedBlockingQueue<>();
     private final ForwardedCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call;
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 /** Three nodes that have nothing but group 7, which is kept without a RaftGroup. */
 class RetainedOnlyNodesTest {
   private static final ClusterKey DEMO = new ClusterKey("default", "demo");
-  private static final Duration REPLACE_AFTER = Duration.ofSeconds(600);
+  private static final Duration REPLACE_AFTER = Duration.ofMinutes(10);
   private static final RaftCluster CLUSTER =
       Serialization.unmarshal(
           "metadata: {namespace: default, name: demo}\nspec: {replaceAfterSeconds: 600}",
