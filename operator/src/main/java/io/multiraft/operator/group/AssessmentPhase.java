@@ -4,6 +4,7 @@ import io.multiraft.operator.group.calls.RestoreCalls;
 import io.multiraft.operator.group.membership.BootstrapCompletion;
 import io.multiraft.operator.group.membership.MembershipStep;
 import io.multiraft.operator.group.model.GroupAssessment;
+import io.multiraft.operator.group.model.MemberState;
 import io.multiraft.operator.group.model.Origin;
 import io.multiraft.operator.group.orphan.FormerGroups;
 import io.multiraft.operator.kubernetes.Names;
@@ -104,6 +105,13 @@ final class AssessmentPhase {
       memberStep
           .originFindings(context.group, context.members.voters())
           .forEach(finding -> add(context, Optional.of(finding)));
+      for (GroupAssessment.Member member : context.members.voters()) {
+        if (member.state() instanceof MemberState.Absent) {
+          add(
+              context,
+              membershipStep.drainedFinding(context.clusterKey(), context.cluster, member.node()));
+        }
+      }
       if (Origin.of(context.group) == Origin.BACKUP && !memberStep.isRestoring(context.group)) {
         context.reconcileWithin(
             Optional.of(RestoreCalls.RETRY_INTERVAL)); // a failed call is repeated

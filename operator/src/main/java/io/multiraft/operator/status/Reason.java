@@ -144,6 +144,9 @@ public enum Reason {
       "NoSpareNode",
       "Cannot replace the lost member on %s: no other node can host it. Bring the node"
           + " back, or add one: kubectl scale rcl/%s --replicas=N"),
+  NODE_DRAINED(
+      "NodeDrained",
+      "Cannot create a member on %1$s, which is drained. Run 'kubectl raft undrain %1$s'."),
   NODE_LEAVING(
       "NodeLeaving",
       "Cannot remove %s: no other node can host the group's member. Raise spec.replicas of"

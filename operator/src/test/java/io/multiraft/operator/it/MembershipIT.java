@@ -2,6 +2,7 @@ package io.multiraft.operator.it;
 
 import static io.multiraft.operator.it.World.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.multiraft.crds.Condition;
 import io.multiraft.crds.Member;
@@ -429,6 +430,35 @@ class MembershipIT {
       soon().until(() -> world.isReady("team-b"));
       assertThat(world.fleet().node(drained).groupIds()).isEmpty();
       assertThat(world.group("team-b").getStatus().ready()).isEqualTo("3/3");
+    }
+  }
+
+  @Test
+  void saysThatANewMemberWaitsForADrainedNode() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(3);
+      world.createGroup("team-a");
+      world.patchSpec(RaftGroup.class, "team-a", "{\"voters\":1}");
+      soon().until(() -> isSettled(world, group -> nodes(group).size() == 1));
+      int drained = nodes(world).contains("demo-2") ? 1 : 2;
+      world.stopOperator(); // the next one knows of the drain from the start
+      world.fleet().node(drained).setDraining(true);
+      world.startOperator();
+      world.patchSpec(RaftGroup.class, "team-a", "{\"voters\":3}");
+      world.createGroup("team-b");
+      for (String group : List.of("team-a", "team-b")) {
+        soon()
+            .untilAsserted(
+                () ->
+                    assertThat(world.condition(group, "UpToDate").map(Condition::message))
+                        .get(STRING)
+                        .contains("kubectl raft undrain demo-" + drained));
+      }
+
+      world.fleet().node(drained).setDraining(false);
+      soon().until(() -> isSettled(world, group -> nodes(group).size() == 3));
+      soon().until(() -> world.isReady("team-b"));
     }
   }
 

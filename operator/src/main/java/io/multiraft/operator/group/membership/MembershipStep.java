@@ -177,7 +177,10 @@ public final class MembershipStep {
     moves.cancel(key, name);
     Optional<Duration> again = commands.start(step, key, leader, views);
     boolean someoneAway = now.seats().stream().anyMatch(seat -> seat.health() == Health.AWAY);
-    List<Finding> findings = findings(step, key, now);
+    List<Finding> findings = new ArrayList<>(findings(step, key, now));
+    if (step instanceof Step.Join join) {
+      drainedFinding(key, cluster, Names.podName(key, join.nodeId())).ifPresent(findings::add);
+    }
     List<String> ignored = ignoredKeys(who.topologyKeys(), now);
     if (findings.isEmpty() && !ignored.isEmpty()) {
       findings = List.of(Finding.no(UP_TO_DATE, Reason.ZONES_IGNORED, String.join(", ", ignored)));
@@ -188,6 +191,16 @@ public final class MembershipStep {
     return new Outcome(
         findings,
         again.isEmpty() && someoneAway ? Optional.of(untilReplacement(away, replaceAfter)) : again);
+  }
+
+  /** What is said of a member that is to be made on a node that a person has drained. */
+  public Optional<Finding> drainedFinding(ClusterKey key, RaftCluster cluster, String pod) {
+    NodeView view = observer.view(key, pod);
+    boolean byOperator =
+        !LeavingNodes.mayTake(cluster, pod) || LeavingNodes.isDisrupted(cluster, pod);
+    return view != null && view.isDrained() && !byOperator
+        ? Optional.of(Finding.no(UP_TO_DATE, Reason.NODE_DRAINED, pod))
+        : Optional.empty();
   }
 
   /** A single voter elects itself even if the learners' nodes refuse its disk as an old copy. */
