@@ -11,13 +11,17 @@ import java.util.Objects;
  * deletes the file. Used by one thread, not an event loop.
  */
 public final class SnapshotWriter extends OutputStream {
+  private static final int FIRST_BUFFER_BYTES = 512;
+  private static final int MAX_CHUNK_BYTES =
+      SnapshotChunk.HEADER_BYTES + SnapshotChunk.MAX_DATA_BYTES;
+
   private final SnapshotStore store;
   private final SnapshotName name;
   private final SnapshotStore.PendingFile pendingFile;
   private final int headerCrc;
-  private final ByteBuffer chunk =
-      ByteBuffer.allocate(SnapshotChunk.HEADER_BYTES + SnapshotChunk.MAX_DATA_BYTES)
-          .order(ByteOrder.LITTLE_ENDIAN);
+
+  /** Grows to a whole chunk: most of thousands of groups have less data. */
+  private ByteBuffer chunk = allocate(FIRST_BUFFER_BYTES);
 
   private long position;
   private long dataBytes;
@@ -53,12 +57,25 @@ public final class SnapshotWriter extends OutputStream {
     int done = 0;
     while (done < length) {
       if (!chunk.hasRemaining()) {
-        writeChunk();
+        makeRoom(length - done);
       }
       int count = Math.min(chunk.remaining(), length - done);
       chunk.put(from, offset + done, count);
       done += count;
     }
+  }
+
+  private void makeRoom(int wantedBytes) throws IOException {
+    if (chunk.capacity() == MAX_CHUNK_BYTES) {
+      writeChunk();
+    } else {
+      long bytes = chunk.capacity() + Math.max(3L * chunk.capacity(), wantedBytes);
+      chunk = allocate((int) Math.min(MAX_CHUNK_BYTES, bytes)).put(chunk.flip());
+    }
+  }
+
+  private static ByteBuffer allocate(int bytes) {
+    return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   /** Length of the file so far. */

@@ -42,6 +42,21 @@ class SnapshotStoreTest {
   }
 
   @Test
+  void keepsAStateThatIsWrittenInSmallPieces() throws Exception {
+    SplittableRandom random = new SplittableRandom(1);
+    SnapshotStore store = open(new SimulatedFiles());
+    byte[] state = state(200_000, random);
+    try (SnapshotWriter writer = store.write(1, "uid", Workload.snapshot(10, 2))) {
+      for (int at = 0; at < state.length; ) {
+        int bytes = Math.min(random.nextInt(100), state.length - at);
+        writer.write(state, at, bytes);
+        at += bytes;
+      }
+      assertThat(read(writer.commit())).isEqualTo(state);
+    }
+  }
+
+  @Test
   void syncsLargeSnapshotInPartsAndNeverKeepsItAfterAFailure() throws Exception {
     SimulatedFiles files = new SimulatedFiles();
     SnapshotStore store = open(files);
