@@ -111,48 +111,47 @@ final class MessageFrames {
   }
 
   /**
-   * The message in a request; empty if the Raft core does not handle its type.
+   * The message in a request; null if the Raft core does not handle its type.
    *
    * @param correlation identifies the request in this replica
    * @throws io.multiraft.node.wire.FrameException if an object in it is malformed
    */
-  static Optional<RaftMessage.Request> toMessage(RequestFrame frame, long correlation) {
-    return Optional.ofNullable(
-        switch (frame.type()) {
-          case APPEND_ENTRIES_REQUEST ->
-              new AppendRequest(
-                  correlation,
-                  frame.term(),
-                  frame.lastLogTerm(),
-                  frame.lastLogIndex(),
-                  frame.commitIndex(),
-                  frame.entries());
-          case PRE_VOTE_REQUEST ->
-              new PreVoteRequest(
-                  correlation,
-                  frame.term(),
-                  frame.lastLogTerm(),
-                  frame.lastLogIndex(),
-                  frame.commitIndex());
-          case REQUEST_VOTE_REQUEST ->
-              new VoteRequest(
-                  correlation,
-                  frame.term(),
-                  frame.lastLogTerm(),
-                  frame.lastLogIndex(),
-                  frame.commitIndex(),
-                  ForceVote.isIn(frame));
-          case READ_INDEX_REQUEST -> new ReadIndexRequest(correlation, frame.term());
-          case QUIESCE_REQUEST ->
-              new QuiesceRequest(
-                  correlation,
-                  frame.term(),
-                  frame.lastLogTerm(),
-                  frame.lastLogIndex(),
-                  frame.commitIndex());
-          case WAKE_REQUEST -> new WakeRequest(correlation, frame.term());
-          default -> NuRaftFrames.toMessage(frame, correlation);
-        });
+  static RaftMessage.Request toMessage(RequestFrame frame, long correlation) {
+    return switch (frame.type()) {
+      case APPEND_ENTRIES_REQUEST ->
+          new AppendRequest(
+              correlation,
+              frame.term(),
+              frame.lastLogTerm(),
+              frame.lastLogIndex(),
+              frame.commitIndex(),
+              frame.entries());
+      case PRE_VOTE_REQUEST ->
+          new PreVoteRequest(
+              correlation,
+              frame.term(),
+              frame.lastLogTerm(),
+              frame.lastLogIndex(),
+              frame.commitIndex());
+      case REQUEST_VOTE_REQUEST ->
+          new VoteRequest(
+              correlation,
+              frame.term(),
+              frame.lastLogTerm(),
+              frame.lastLogIndex(),
+              frame.commitIndex(),
+              ForceVote.isIn(frame));
+      case READ_INDEX_REQUEST -> new ReadIndexRequest(correlation, frame.term());
+      case QUIESCE_REQUEST ->
+          new QuiesceRequest(
+              correlation,
+              frame.term(),
+              frame.lastLogTerm(),
+              frame.lastLogIndex(),
+              frame.commitIndex());
+      case WAKE_REQUEST -> new WakeRequest(correlation, frame.term());
+      default -> NuRaftFrames.toMessage(frame, correlation);
+    };
   }
 
   /** The response to {@code request}; the message must not be a {@link RaftMessage.NoAnswer}. */

@@ -14,7 +14,6 @@ import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,9 +68,9 @@ final class PeerRequests {
     } else if (incoming.admits(request, caller, core.config(), responder)
         && !state.tryHandle(request, responder)
         && !snapshots.tryHandle(request, responder)) {
-      Optional<RaftMessage.Request> message = incoming.register(request, responder);
-      if (message.isPresent()) {
-        step(request.sourceId(), message.get(), caller);
+      RaftMessage.Request message = incoming.register(request, responder);
+      if (message != null) {
+        step(request.sourceId(), message, caller);
       }
     }
   }

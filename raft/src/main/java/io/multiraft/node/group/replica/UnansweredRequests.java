@@ -91,19 +91,19 @@ final class UnansweredRequests {
     return true;
   }
 
-  /** Registers a request and returns its message; empty if it was malformed and ignored. */
-  Optional<RaftMessage.Request> register(RequestFrame request, Responder responder) {
+  /** Registers a request and returns its message; null if it was malformed and ignored. */
+  RaftMessage.Request register(RequestFrame request, Responder responder) {
     long correlation = lastCorrelation + 1;
-    Optional<RaftMessage.Request> message;
+    RaftMessage.Request message;
     try {
       message =
           request.type() == MessageType.SYNC_LOG_REQUEST
-              ? Optional.of(logPacks.toMessage(request, correlation))
+              ? logPacks.toMessage(request, correlation)
               : MessageFrames.toMessage(request, correlation);
     } catch (FrameException e) {
-      message = Optional.empty();
+      message = null;
     }
-    if (message.isEmpty()) {
+    if (message == null) {
       responder.ignore(request);
     } else {
       add(request, responder);

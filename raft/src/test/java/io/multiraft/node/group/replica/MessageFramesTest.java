@@ -28,7 +28,7 @@ class MessageFramesTest {
     for (RaftMessage.Request request : SampleMessages.of(RaftMessage.Request.class)) {
       if (!(request instanceof RaftMessage.NuRaftRequest)) {
         assertThat(MessageFrames.toMessage(MessageFrames.toFrame(1, 2, request), 1))
-            .contains(request);
+            .isEqualTo(request);
       }
     }
   }

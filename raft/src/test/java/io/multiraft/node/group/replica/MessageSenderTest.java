@@ -35,7 +35,7 @@ class MessageSenderTest {
             throw new AssertionError("nothing is dropped here");
           }
         };
-    RaftMessage.Request taken = incoming.register(request, responder).orElseThrow();
+    RaftMessage.Request taken = incoming.register(request, responder);
     return List.of(
         new Outgoing(2, new RaftMessage.VoteResponse(taken.correlation(), term, true, 1)));
   }

@@ -114,7 +114,7 @@ class UnansweredRequestsTest {
     List<Long> correlations = new ArrayList<>();
     for (long requestId = 1; requestId <= 5; requestId++) {
       RequestFrame vote = voteFrom(2, 1).extended(7, requestId);
-      correlations.add(incoming.register(vote, answers).orElseThrow().correlation());
+      correlations.add(incoming.register(vote, answers).correlation());
     }
     for (int position : new int[] {4, 1, 4, 1}) {
       incoming.answer(new RaftMessage.VoteResponse(correlations.get(position), 3, true, 1));
@@ -139,7 +139,7 @@ class UnansweredRequestsTest {
     RequestFrame append =
         RequestFrame.legacy(MessageType.APPEND_ENTRIES_REQUEST, 2, 1, 3, 0, 0, 0, List.of());
     for (RequestFrame request : List.of(append, append.extended(7, 1))) {
-      long correlation = incoming.register(request, answers).orElseThrow().correlation();
+      long correlation = incoming.register(request, answers).correlation();
       incoming.answer(new RaftMessage.AppendResponse(correlation, 3, true, 1));
     }
     assertThat(AppendResponseContext.fromBytes(answers.given.get(0).context()))
