@@ -72,8 +72,8 @@ final class Recovery {
       throw new LogDamagedException(
           first,
           0,
-          "all segments are missing, but this node had a log: restore them, or start with an empty"
-              + " directory, as a new incarnation");
+          "all segments are missing, but this node had a log: restore them, or "
+              + LogDamagedException.START_EMPTY);
     }
     if (found.isEmpty()) {
       tail.create(1, 0, 0);
@@ -114,8 +114,8 @@ final class Recovery {
       throw new LogDamagedException(
           last.file(),
           last.filePosition(endOffset),
-          "the log is shorter than at the last start: restore the newest segment, or start with an"
-              + " empty directory, as a new incarnation");
+          "the log is shorter than at the last start: restore the newest segment, or "
+              + LogDamagedException.START_EMPTY);
     }
   }
 
@@ -168,7 +168,8 @@ final class Recovery {
                   range.damage().file(),
                   range.damage().offset(),
                   range.damage().reason()
-                      + "; the affected groups are unknown, so nothing here can be trusted: start with an empty directory, as a new incarnation"));
+                      + "; the affected groups are unknown, so nothing here can be trusted: "
+                      + LogDamagedException.START_EMPTY));
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }

@@ -7,6 +7,9 @@ import java.nio.file.Path;
  * interface that knows no files.
  */
 public final class LogDamagedException extends RuntimeException {
+  /** The last resort that messages about a node's directory name. */
+  public static final String START_EMPTY = "start with an empty directory, as a new incarnation";
+
   private static final long serialVersionUID = 1;
 
   private final transient Path file;

@@ -194,8 +194,8 @@ public final class NodeIdentity implements AutoCloseable {
     List<String> segments = files.list(log).stream().filter(SegmentName::isSegment).toList();
     if (!segments.isEmpty()) {
       throw new NodeIdentityException(
-          "%s has %d log segments but no file '%s': restore that file, or start with an empty directory, as a new incarnation"
-              .formatted(directory, segments.size(), FILE_NAME));
+          "%s has %d log segments but no file '%s': restore that file, or %s"
+              .formatted(directory, segments.size(), FILE_NAME, LogDamagedException.START_EMPTY));
     }
   }
 
@@ -235,9 +235,7 @@ public final class NodeIdentity implements AutoCloseable {
 
   private static LogDamagedException damaged(Path file, String reason) {
     return new LogDamagedException(
-        file,
-        0,
-        reason + ": restore that file, or start with an empty directory, as a new incarnation");
+        file, 0, reason + ": restore that file, or " + LogDamagedException.START_EMPTY);
   }
 
   private static NodeIdentity decode(Path file, ByteBuffer in, Closeable lock) {

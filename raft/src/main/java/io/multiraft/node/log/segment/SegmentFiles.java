@@ -49,8 +49,8 @@ public final class SegmentFiles {
           last.file(),
           last.offset(),
           last.reason()
-              + "; the end of the log is unknown: restore this segment, or start with an empty"
-              + " directory, as a new incarnation");
+              + "; the end of the log is unknown: restore this segment, or "
+              + LogDamagedException.START_EMPTY);
     }
     return found;
   }
