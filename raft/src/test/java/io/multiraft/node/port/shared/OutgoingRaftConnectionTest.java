@@ -333,6 +333,37 @@ class OutgoingRaftConnectionTest {
     }
   }
 
+  @Test
+  void tryWithoutHelloAddsNoBackoff() throws Exception {
+    try (SocketTransport sockets = new SocketTransport(1);
+        ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      server.setSoTimeout(PATIENCE_MILLIS);
+      ManualClock clock = new ManualClock(sockets);
+      try (PeerConnections connections =
+          new PeerConnections(clock, peering, RandomGenerator::getDefault)) {
+        assertThat(closeAtFirstFrame(server, connections, sockets)).isEqualTo(PING_CODE);
+        clock.advanceSeconds(1);
+        assertThat(closeAtFirstFrame(server, connections, sockets)).isEqualTo(VOTE_CODE);
+
+        assertThat(closeAtFirstFrame(server, connections, sockets)).isEqualTo(PING_CODE);
+      }
+    }
+  }
+
+  /** Sends a vote request, and returns the type of the first frame of its new connection. */
+  private static int closeAtFirstFrame(
+      ServerSocket server, PeerConnections connections, NodeTransport transport) throws Exception {
+    Once request = new Once();
+    connections.send("127.0.0.1:" + server.getLocalPort(), Optional.empty(), 0, vote(), request);
+    int type;
+    try (Socket socket = server.accept()) {
+      type = firstType(socket);
+    }
+    request.outcome.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+    transport.nextLoop().submit(() -> {}).get(); // until then, a new request would fail with it
+    return type;
+  }
+
   private List<String> logged() {
     synchronized (log) { // other tests log meanwhile
       return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
