@@ -11,7 +11,6 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.multiraft.node.etcd.transport.ForwardHeaders;
 import java.net.InetSocketAddress;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,10 +36,21 @@ final class NodeProbes {
     void onNodeSilent();
   }
 
+  /** Stands for the calls whose answers are not tracked. */
+  private static final Waiter ANY_CALL =
+      new Waiter() {
+        @Override
+        public boolean awaitsAnswer() {
+          return true;
+        }
+
+        @Override
+        public void onNodeSilent() {}
+      };
+
   private final Executor afterInterval;
   private final Function<InetSocketAddress, ManagedChannel> channels;
   private final Consumer<InetSocketAddress> onSilent;
-  private final Set<InetSocketAddress> scheduled = ConcurrentHashMap.newKeySet();
   private final Map<InetSocketAddress, Set<Waiter>> waiters = new ConcurrentHashMap<>();
 
   NodeProbes(
@@ -54,12 +64,9 @@ final class NodeProbes {
 
   /** Probes the node soon, once for all calls until then. */
   void schedule(InetSocketAddress node) {
-    if (scheduled.add(node)) {
-      afterInterval.execute(
-          () -> {
-            scheduled.remove(node);
-            probe(node, List.of());
-          });
+    Set<Waiter> known = waiters.get(node);
+    if (known == null || !known.contains(ANY_CALL)) { // spares most calls the lock
+      scheduleIfUnanswered(node, ANY_CALL);
     }
   }
 
@@ -68,7 +75,7 @@ final class NodeProbes {
     waiters.compute(
         node,
         (key, known) -> {
-          Set<Waiter> all = known == null ? new HashSet<>() : known;
+          Set<Waiter> all = known == null ? ConcurrentHashMap.newKeySet() : known;
           if (all.isEmpty()) {
             afterInterval.execute(() -> probeIfUnanswered(node));
           }
