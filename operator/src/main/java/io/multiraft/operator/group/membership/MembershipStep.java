@@ -196,9 +196,7 @@ public final class MembershipStep {
   /** What is said of a member that is to be made on a node that a person has drained. */
   public Optional<Finding> drainedFinding(ClusterKey key, RaftCluster cluster, String pod) {
     NodeView view = observer.view(key, pod);
-    boolean byOperator =
-        !LeavingNodes.mayTake(cluster, pod) || LeavingNodes.isDisrupted(cluster, pod);
-    return view != null && view.isDrained() && !byOperator
+    return view != null && view.isDrained() && stays(cluster, pod)
         ? Optional.of(Finding.no(UP_TO_DATE, Reason.NODE_DRAINED, pod))
         : Optional.empty();
   }
@@ -328,10 +326,12 @@ public final class MembershipStep {
 
   /** Neither a node that is being taken down or leaves, nor one that has refused for good. */
   private Predicate<String> mayTake(RaftCluster cluster, String uid) {
-    return pod ->
-        LeavingNodes.mayTake(cluster, pod)
-            && !LeavingNodes.isDisrupted(cluster, pod)
-            && !commands.refusals().isFinal(uid, pod);
+    return pod -> stays(cluster, pod) && !commands.refusals().isFinal(uid, pod);
+  }
+
+  /** Whether the operator neither empties the pod's node nor is about to restart it. */
+  private static boolean stays(RaftCluster cluster, String pod) {
+    return LeavingNodes.mayTake(cluster, pod) && !LeavingNodes.isDisrupted(cluster, pod);
   }
 
   private static List<Finding> findings(Step step, ClusterKey key, Situation now) {
