@@ -63,7 +63,8 @@ public interface RaftGroup {
    * <p>Keep the returned object: each has a session of its own, and a group remembers a limited
    * number of them, those used last.
    *
-   * @param patience how long to repeat each write
+   * @param patience how long to repeat each write or read. It is no timeout: the last attempt is
+   *     awaited, for up to one request timeout, or two if it opens the session
    */
   RaftGroup exactlyOnce(Duration patience);
 }

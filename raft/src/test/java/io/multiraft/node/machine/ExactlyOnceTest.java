@@ -4,6 +4,7 @@ import static io.multiraft.Codec.INT;
 import static io.multiraft.Codec.NOTHING;
 import static io.multiraft.Codec.map;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.Command;
 import io.multiraft.Query;
@@ -106,9 +107,13 @@ class ExactlyOnceTest {
       member.restart(MACHINES);
     }
     if (group.chance(0.002)) {
-      for (int i = 0; i < Sessions.MAX_SESSIONS; i++) {
-        group.commit(new byte[] {Request.OPEN_SESSION});
-      }
+      pushOutSessions(group);
+    }
+  }
+
+  private static void pushOutSessions(SimulatedGroup group) {
+    for (int i = 0; i < Sessions.MAX_SESSIONS; i++) {
+      group.commit(new byte[] {Request.OPEN_SESSION});
     }
   }
 
@@ -138,6 +143,53 @@ class ExactlyOnceTest {
     CompletableFuture<Map<Integer, Integer>> all = recent.read(ALL);
     while (after.time.step()) {}
     assertThat(all).isCompletedWithValue(Map.of(2, 1, 3, 1, 4, 1));
+  }
+
+  @Test
+  void lastAttemptBeginsWhenPatienceEnds() {
+    VirtualTime time = new VirtualTime();
+    Supplier<RaftServer> member =
+        () -> {
+          throw new RaftException(RaftException.Reason.NO_LEADER, "no leader");
+        };
+    Duration patience = Duration.ofSeconds(2);
+
+    CompletableFuture<Integer> write =
+        new TypedGroup(new MemberChannel(1, member, () -> false), time)
+            .exactlyOnce(patience)
+            .write(APPLY, 1);
+    while (time.step()) {}
+
+    assertThat(write).isCompletedExceptionally();
+    assertThat(Duration.ofNanos(time.nanoTime())).isEqualTo(patience);
+  }
+
+  @Test
+  void unknownOutcomeNamesTheAttemptThatCausedIt() {
+    SimulatedGroup group = new SimulatedGroup(1, 0);
+    group.add(1, MACHINES);
+    AtomicReference<RaftException> failure = new AtomicReference<>();
+    Supplier<RaftServer> member =
+        () -> {
+          if (failure.get() != null) {
+            throw failure.getAndSet(null);
+          }
+          return group.members.get(1);
+        };
+    RaftGroup client =
+        new TypedGroup(new MemberChannel(1, member, () -> false), group.time)
+            .exactlyOnce(Duration.ofMinutes(1));
+    client.write(APPLY, 1);
+    while (group.time.step()) {}
+
+    failure.set(new RaftException(RaftException.Reason.UNKNOWN_OUTCOME, "result too large"));
+    CompletableFuture<Integer> write = client.write(APPLY, 2);
+    pushOutSessions(group);
+    while (group.time.step()) {}
+
+    assertThatThrownBy(() -> write.getNow(null))
+        .cause()
+        .hasMessage("the group has forgotten the session; earlier attempt: result too large");
   }
 
   @Test

@@ -18,8 +18,8 @@ abstract class RepeatedCall implements Runnable {
   private final long deadlineNanos;
   private int failures;
 
-  /** Whether an attempt may have been executed. */
-  private boolean uncertain;
+  /** The failure of the last attempt that may have been executed; null if there is none. */
+  private RuntimeException uncertain;
 
   RepeatedCall(GroupChannel channel, Scheduler scheduler, Answer<?> answer, long patienceNanos) {
     this.channel = channel;
@@ -43,7 +43,7 @@ abstract class RepeatedCall implements Runnable {
   }
 
   final boolean isUncertain() {
-    return uncertain;
+    return uncertain != null;
   }
 
   void onOutcome(byte[] result, Throwable failure) {
@@ -55,7 +55,9 @@ abstract class RepeatedCall implements Runnable {
     RuntimeException known = channel.toClientException(failure);
     boolean mayBeExecuted =
         known instanceof RaftClientException client && client.kind() == Kind.UNKNOWN_OUTCOME;
-    uncertain |= mayBeExecuted;
+    if (mayBeExecuted) {
+      uncertain = known;
+    }
     if (mayBeExecuted || TypedGroup.isPassing(known)) {
       repeat(known);
     } else {
@@ -63,15 +65,17 @@ abstract class RepeatedCall implements Runnable {
     }
   }
 
-  /** Tries again after a while. */
+  /** Tries again after a while, at the deadline at the latest. */
   final void repeat(RuntimeException failure) {
-    if (channel.isClosed() || scheduler.nanoTime() - deadlineNanos >= 0) {
+    long leftNanos = deadlineNanos - scheduler.nanoTime();
+    if (channel.isClosed() || leftNanos <= 0) {
       fail(failure);
     } else {
       if (!wasRepeated()) {
         onRepeated();
       }
-      scheduler.schedule(this, MIN_BACKOFF_NANOS << Math.min(failures++, MAX_DOUBLINGS));
+      long backoffNanos = MIN_BACKOFF_NANOS << Math.min(failures++, MAX_DOUBLINGS);
+      scheduler.schedule(this, Math.min(backoffNanos, leftNanos));
     }
   }
 
@@ -81,8 +85,10 @@ abstract class RepeatedCall implements Runnable {
     boolean says =
         failure instanceof RaftClientException known && known.kind() == Kind.UNKNOWN_OUTCOME;
     answer.fail(
-        uncertain && !says
-            ? new RaftClientException(Kind.UNKNOWN_OUTCOME, failure.getMessage())
+        isUncertain() && !says
+            ? new RaftClientException(
+                Kind.UNKNOWN_OUTCOME,
+                failure.getMessage() + "; earlier attempt: " + uncertain.getMessage())
             : failure);
   }
 }
