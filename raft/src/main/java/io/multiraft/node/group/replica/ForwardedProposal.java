@@ -1,5 +1,7 @@
 package io.multiraft.node.group.replica;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.nuraft.NuRaftForwarding;
@@ -78,6 +80,9 @@ final class ForwardedProposal implements PeerResponse {
         listener.appliedByLeader(response.sourceId(), response.term(), response.nextIndex() - 1);
       }
       proposal.complete(response.context());
+    } else if (response.isExtended() && ResultCode.CANCELLED.equals(code)) {
+      String why = new String(response.context(), UTF_8);
+      proposal.fail(Reason.UNKNOWN_OUTCOME, "the leader withheld the result: " + why);
     } else {
       proposal.fail(Reason.UNKNOWN_OUTCOME, "the leader answered " + code);
     }

@@ -2,6 +2,7 @@ package io.multiraft.node.group.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
@@ -12,12 +13,13 @@ import io.multiraft.node.wire.ResultCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ForwardedProposalTest {
   private final PendingSize pending = new PendingSize();
-  private final List<Reason> failures = new ArrayList<>();
+  private final List<RaftException> failures = new ArrayList<>();
 
   /** The clock may have any value, and overflow. */
   @ParameterizedTest
@@ -30,7 +32,7 @@ class ForwardedProposalTest {
     assertThat(pending.commands()).isEqualTo(1);
 
     assertThat(forwarded.expireUnsent(deadlineNanos)).isTrue();
-    assertThat(failures).as("safe to retry").containsExactly(Reason.OVERLOADED);
+    assertThat(reasons()).as("safe to retry").containsExactly(Reason.OVERLOADED);
     assertThat(pending.commands()).isZero();
     assertThat(pending.bytes()).isZero();
   }
@@ -45,8 +47,22 @@ class ForwardedProposalTest {
         .onResponse(
             ResponseFrame.to(isNode ? plain.extended(0, 1) : plain, 2, 1, 5, true)
                 .withResultCode(ResultCode.OK));
-    assertThat(failures).isEqualTo(isNode ? List.of() : List.of(Reason.UNKNOWN_OUTCOME));
+    assertThat(reasons()).isEqualTo(isNode ? List.of() : List.of(Reason.UNKNOWN_OUTCOME));
     assertThat(pending.commands()).isZero();
+  }
+
+  @Test
+  void reportsWhyTheLeaderWithheldTheResult() {
+    RequestFrame request = RequestFrame.ofClient(MessageType.CLIENT_REQUEST, 1, 1, List.of());
+    forwardUntil(0)
+        .onResponse(
+            ResponseFrame.to(request, 2, 1, 5, true).rejected(ResultCode.CANCELLED, "too large"));
+    assertThat(reasons()).containsExactly(Reason.UNKNOWN_OUTCOME);
+    assertThat(failures.get(0)).hasMessage("the leader withheld the result: too large");
+  }
+
+  private List<Reason> reasons() {
+    return failures.stream().map(RaftException::reason).toList();
   }
 
   private ForwardedProposal forwardUntil(long deadlineNanos) {
@@ -59,8 +75,7 @@ class ForwardedProposalTest {
             true,
             WriteTrace.NONE,
             pending,
-            (index, result, failure) ->
-                Optional.ofNullable(failure).ifPresent(why -> failures.add(why.reason())));
+            (index, result, failure) -> Optional.ofNullable(failure).ifPresent(failures::add));
     return new ForwardedProposal(null, null, proposal, true);
   }
 }
