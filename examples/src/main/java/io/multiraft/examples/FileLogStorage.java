@@ -43,9 +43,11 @@ public final class FileLogStorage implements LogStorage {
       int start = all.position();
       int length = all.getInt();
       int checksum = all.getInt();
-      if (length < 0
-          || length > all.remaining()
-          || checksum != checksum(all.array(), all.position(), length)) {
+      boolean fits = length > 0 && length <= all.remaining(); // zeros have a valid checksum
+      if (!fits || checksum != checksum(all.array(), all.position(), length)) {
+        if (fits && length < all.remaining()) { // later records were acknowledged
+          throw new IOException(file + " is damaged at byte " + start);
+        }
         all.position(start);
         break; // a write that was cut off; nobody was told that it was durable
       }

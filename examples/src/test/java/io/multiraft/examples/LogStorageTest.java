@@ -291,4 +291,36 @@ class LogStorageTest {
     assertThat(contents.entries()).hasSize(1);
     assertThat(contents.state()).containsExactly(40);
   }
+
+  /** A loss of power can leave the new size of a file without its data. */
+  @Test
+  void cutsZerosAtTheEndOfTheFile() throws Exception {
+    Path file = fileWithTwoBatches();
+    Files.write(file, new byte[100], StandardOpenOption.APPEND);
+    try (FileLogStorage storage = new FileLogStorage(file)) {
+      assertThat(storage.open().orElseThrow().entries()).hasSize(2);
+    }
+  }
+
+  @Test
+  void rejectsDamageBeforeTheLastRecord() throws Exception {
+    Path file = fileWithTwoBatches();
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 4]++;
+    Files.write(file, bytes);
+    try (FileLogStorage storage = new FileLogStorage(file)) {
+      assertThatThrownBy(storage::open).hasMessageContaining("is damaged");
+    }
+    assertThat(file).hasBinaryContent(bytes);
+  }
+
+  private Path fileWithTwoBatches() throws IOException {
+    try (FileLogStorage storage = new FileLogStorage(fileOf(9))) {
+      storage.open();
+      for (int index = 1; index <= 2; index++) {
+        storage.write(new LogStorage.Batch(new byte[1], 1, index, List.of(new byte[1])));
+      }
+    }
+    return fileOf(9);
+  }
 }
