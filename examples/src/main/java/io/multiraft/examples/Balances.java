@@ -2,6 +2,7 @@ package io.multiraft.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.multiraft.Codec;
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.StateMachine;
 import java.io.DataInputStream;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 
 /** Accounts and what is on them. A command is {@code name amount}; its result the new balance. */
 public final class Balances implements StateMachine {
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   private final SortedMap<String, Long> balances = new TreeMap<>();
 
@@ -60,7 +61,7 @@ public final class Balances implements StateMachine {
         data.writeInt(FORMAT);
         data.writeInt(kept.size());
         for (Map.Entry<String, Long> account : kept.entrySet()) {
-          data.writeUTF(account.getKey());
+          Codec.STRING.write(account.getKey(), data); // writeUTF ends at 64 KiB
           data.writeLong(account.getValue());
         }
         data.flush();
@@ -75,12 +76,12 @@ public final class Balances implements StateMachine {
   public synchronized void restore(InputStream in) throws IOException {
     DataInputStream data = new DataInputStream(in);
     int format = data.readInt();
-    if (format != FORMAT) {
+    if (format != 1 && format != FORMAT) {
       throw new IOException("balances in format " + format);
     }
     balances.clear();
     for (int left = data.readInt(); left > 0; left--) {
-      balances.put(data.readUTF(), data.readLong());
+      balances.put(format == 1 ? data.readUTF() : Codec.STRING.read(data), data.readLong());
     }
   }
 

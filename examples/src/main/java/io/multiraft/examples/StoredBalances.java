@@ -2,6 +2,7 @@ package io.multiraft.examples;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.multiraft.Codec;
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.OnDiskStateMachine;
 import java.io.DataInputStream;
@@ -21,7 +22,7 @@ import org.h2.mvstore.MVStore;
  * memory, and without a replay of the whole log after a restart.
  */
 public final class StoredBalances implements OnDiskStateMachine {
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
   private static final String LAST_INDEX = "last index";
   private static final int MAX_UNSAVED_BYTES = 16 << 20;
 
@@ -99,7 +100,7 @@ public final class StoredBalances implements OnDiskStateMachine {
         data.writeInt(FORMAT);
         data.writeInt(kept.size());
         for (Map.Entry<String, Long> account : kept.entrySet()) {
-          data.writeUTF(account.getKey());
+          Codec.STRING.write(account.getKey(), data); // writeUTF ends at 64 KiB
           data.writeLong(account.getValue());
         }
         data.flush();
@@ -116,11 +117,11 @@ public final class StoredBalances implements OnDiskStateMachine {
   public void restore(InputStream in) throws IOException {
     DataInputStream data = new DataInputStream(in);
     int format = data.readInt();
-    if (format != FORMAT) {
+    if (format != 1 && format != FORMAT) {
       throw new IOException("balances in format " + format);
     }
     for (int left = data.readInt(); left > 0; left--) {
-      balances.put(data.readUTF(), data.readLong());
+      balances.put(format == 1 ? data.readUTF() : Codec.STRING.read(data), data.readLong());
       limitMemory();
     }
   }

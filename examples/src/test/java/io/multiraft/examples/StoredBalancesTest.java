@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.multiraft.node.CommittedEntry;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.SnapshotConfig;
+import io.multiraft.node.StateMachine;
 import io.multiraft.testing.TestCluster;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +97,30 @@ class StoredBalancesTest {
       assertEquals(0, after.open(directory));
       assertEquals(0, after.balance("alice"));
     }
+  }
+
+  /** Both examples have the same format. */
+  @Test
+  void snapshotsHoldNamesOfAnyLength(@TempDir Path directory) throws IOException {
+    String name = "x".repeat(70_000);
+    try (Balances first = new Balances();
+        StoredBalances second = new StoredBalances();
+        Balances third = new Balances()) {
+      first.apply(List.of(new CommittedEntry(1, 1, (name + " 5").getBytes(UTF_8))));
+      second.open(directory);
+      copy(first, second);
+      second.sync();
+      copy(second, third);
+      assertEquals(5, third.balance(name));
+    }
+  }
+
+  private static void copy(StateMachine from, StateMachine to) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (StateMachine.Snapshot snapshot = from.snapshot()) {
+      snapshot.writeTo(bytes);
+    }
+    to.restore(new ByteArrayInputStream(bytes.toByteArray()));
   }
 
   @Test
