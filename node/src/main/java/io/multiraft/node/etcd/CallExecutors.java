@@ -12,6 +12,8 @@ import io.multiraft.node.etcd.transport.LocalConnection;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the thread on which a call of grpc-java starts and receives its requests: a worker,
@@ -22,12 +24,11 @@ import java.util.function.BiFunction;
  * @param connection returns the attributes of a call's connection
  */
 record CallExecutors(
-    Set<MethodDescriptor<?, ?>> shortMethods,
-    BiFunction<ServerCall<?, ?>, Metadata, Attributes> connection)
+    Set<String> shortMethods, BiFunction<ServerCall<?, ?>, Metadata, Attributes> connection)
     implements ServerCallExecutorSupplier {
   static final CallExecutors FOR_GRPC =
       new CallExecutors(
-          Set.of(
+          names(
               KVGrpc.getPutMethod(), KVGrpc.getRangeMethod(), LeaseGrpc.getLeaseKeepAliveMethod()),
           (call, headers) -> call.getAttributes());
 
@@ -36,12 +37,18 @@ record CallExecutors(
    */
   static final CallExecutors FOR_LOCAL =
       new CallExecutors(
-          Set.of(KVGrpc.getPutMethod(), KVGrpc.getRangeMethod()),
+          names(KVGrpc.getPutMethod(), KVGrpc.getRangeMethod()),
           (call, headers) -> LocalConnection.attributes(headers));
+
+  private static Set<String> names(MethodDescriptor<?, ?>... methods) {
+    return Stream.of(methods)
+        .map(MethodDescriptor::getFullMethodName)
+        .collect(Collectors.toUnmodifiableSet());
+  }
 
   @Override
   public <Q, R> Executor getExecutor(ServerCall<Q, R> call, Metadata headers) {
-    return shortMethods.contains(call.getMethodDescriptor())
+    return shortMethods.contains(call.getMethodDescriptor().getFullMethodName())
         ? null
         : connection.apply(call, headers).get(ConnectionRegistry.EXECUTOR);
   }

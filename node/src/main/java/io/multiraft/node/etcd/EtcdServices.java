@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerStreamTracer;
 import io.grpc.ServiceDescriptor;
@@ -16,6 +17,7 @@ import io.grpc.protobuf.ProtoFileDescriptorSupplier;
 import io.grpc.stub.ServerCalls;
 import io.multiraft.node.etcd.gateway.EtcdSchema;
 import io.multiraft.node.etcd.transport.DirectMethod;
+import io.multiraft.node.etcd.transport.MalformedRequests;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -54,27 +56,35 @@ record EtcdServices(
 
   <B extends ServerBuilder<B>> B addTo(B server) {
     checks.forEach(server::intercept);
-    services.forEach(service -> server.addService(describe(service.bindService())));
+    server.intercept(MalformedRequests.INTERCEPTOR);
+    services.forEach(service -> server.addService(prepare(service.bindService())));
     observers.forEach(server::addStreamTracerFactory);
     return server.fallbackHandlerRegistry(others).directExecutor();
   }
 
-  /** Lets reflection show {@link EtcdSchema}, which is built when a client first asks. */
-  private static ServerServiceDefinition describe(ServerServiceDefinition service) {
+  private static ServerServiceDefinition prepare(ServerServiceDefinition service) {
     ServiceDescriptor generated = service.getServiceDescriptor();
+    List<ServerMethodDefinition<?, ?>> methods =
+        service.getMethods().stream()
+            .<ServerMethodDefinition<?, ?>>map(MalformedRequests::reported)
+            .toList();
+    ServiceDescriptor.Builder descriptor =
+        ServiceDescriptor.newBuilder(generated.getName()).setSchemaDescriptor(schema(generated));
+    methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
+    ServerServiceDefinition.Builder prepared = ServerServiceDefinition.builder(descriptor.build());
+    methods.forEach(prepared::addMethod);
+    return prepared.build();
+  }
+
+  /** Lets reflection show {@link EtcdSchema}, which is built when a client first asks. */
+  private static Object schema(ServiceDescriptor generated) {
     if (!(generated.getSchemaDescriptor() instanceof ProtoFileDescriptorSupplier own)) {
-      return service;
+      return generated.getSchemaDescriptor();
     }
-    ProtoFileDescriptorSupplier schema =
+    return (ProtoFileDescriptorSupplier)
         () ->
             EtcdSchema.service(generated.getName())
                 .map(Descriptors.ServiceDescriptor::getFile)
                 .orElseGet(own::getFileDescriptor);
-    ServiceDescriptor.Builder descriptor =
-        ServiceDescriptor.newBuilder(generated.getName()).setSchemaDescriptor(schema);
-    generated.getMethods().forEach(descriptor::addMethod);
-    ServerServiceDefinition.Builder described = ServerServiceDefinition.builder(descriptor.build());
-    service.getMethods().forEach(described::addMethod);
-    return described.build();
   }
 }

@@ -7,6 +7,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.multiraft.node.etcd.transport.MalformedRequests;
 import java.io.InputStream;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,7 +32,8 @@ final class ExtraMethods extends HandlerRegistry {
   }
 
   private void add(ServerMethodDefinition<?, ?> method) {
-    methods.put(method.getMethodDescriptor().getFullMethodName(), method);
+    methods.put(
+        method.getMethodDescriptor().getFullMethodName(), MalformedRequests.reported(method));
   }
 
   @Override

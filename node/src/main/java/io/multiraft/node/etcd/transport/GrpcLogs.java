@@ -1,6 +1,5 @@
 package io.multiraft.node.etcd.transport;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.logging.Level;
@@ -8,7 +7,7 @@ import java.util.logging.Logger;
 
 /**
  * Stops gRPC from logging a stack trace for each HTTP/2 protocol error, and for each request that
- * is too large or malformed: any client could fill the disk.
+ * is too large or badly framed: any client could fill the disk.
  */
 public final class GrpcLogs {
   // kept in fields, since a logger loses its settings when it is garbage collected
@@ -16,7 +15,6 @@ public final class GrpcLogs {
       Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
   private static final Logger STREAMS = Logger.getLogger("io.grpc.netty.NettyServerHandler");
   private static final Logger FRAMING = Logger.getLogger("io.grpc.netty.NettyServerStream");
-  private static final Logger CALLS = Logger.getLogger("io.grpc.internal.SerializingExecutor");
 
   private GrpcLogs() {}
 
@@ -24,19 +22,11 @@ public final class GrpcLogs {
     CONNECTIONS.setLevel(Level.OFF);
     STREAMS.setFilter(entry -> !"Stream Error".equals(entry.getMessage()));
     FRAMING.setFilter(entry -> !isBadlyFramed(entry.getThrown()));
-    CALLS.setFilter(entry -> !isUnreadableRequest(entry.getThrown()));
   }
 
   /** A wrong length or flag, or no gzip header where the flag announces one. */
   private static boolean isBadlyFramed(Throwable thrown) {
     return thrown instanceof StatusRuntimeException
         || (thrown != null && thrown.getCause() instanceof IOException);
-  }
-
-  /** gRPC parses a request in the same task that runs the service, whose errors are logged. */
-  private static boolean isUnreadableRequest(Throwable thrown) {
-    return thrown instanceof StatusRuntimeException status
-        && (status.getCause() instanceof InvalidProtocolBufferException
-            || status.getMessage().contains("gRPC message exceeds maximum size"));
   }
 }

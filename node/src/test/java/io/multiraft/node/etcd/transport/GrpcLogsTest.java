@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.PutRequest;
-import io.grpc.Status;
-import io.grpc.internal.SerializingExecutor;
 import io.multiraft.node.etcd.EtcdPort;
 import io.multiraft.node.etcd.EtcdServer;
 import io.multiraft.node.etcd.InMemoryGroup;
@@ -87,20 +85,6 @@ class GrpcLogsTest {
     byte[] message = framed(bytes.toByteArray());
     message[0] = 1;
     return message;
-  }
-
-  @Test
-  void logsWhatServicesThrow() {
-    GrpcLogs.quieten();
-    RuntimeException thrown = Status.INTERNAL.asRuntimeException();
-
-    new SerializingExecutor(Runnable::run)
-        .execute(
-            () -> {
-              throw thrown;
-            });
-
-    assertThat(logged).containsExactly(thrown);
   }
 
   @Test
