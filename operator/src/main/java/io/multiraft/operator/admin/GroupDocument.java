@@ -2,6 +2,7 @@ package io.multiraft.operator.admin;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A group as one node sees it (docs/admin-api.md).
@@ -83,6 +84,23 @@ public record GroupDocument(
   public String resourceUid() {
     String mark = isOrphaned() ? ORPHANED : isRetained() ? RETAINED : "";
     return uid.substring(mark.length());
+  }
+
+  /** Whether this and the other are replicas of one group, whatever their uids. */
+  public boolean isSameGroup(GroupDocument other) {
+    return groupId == other.groupId
+        && name.equals(other.name)
+        && namespace.equals(other.namespace)
+        && members.stream().anyMatch(other::hasMember);
+  }
+
+  private boolean hasMember(MemberDocument member) {
+    return members.stream()
+        .anyMatch(
+            one ->
+                one.serverId() == member.serverId()
+                    && one.nodeId() == member.nodeId()
+                    && Objects.equals(one.incarnation(), member.incarnation()));
   }
 
   /** Whether the group refuses writes because it has reached its quota. */

@@ -308,6 +308,88 @@ class RetainIT {
   }
 
   @Test
+  void aNodeThatMissedAnAdoptionGetsTheUidOfTheRetainedGroup() throws Exception {
+    try (World world = new World().removalTimeout(Duration.ofSeconds(1))) {
+      RetainedGroup group = retainAgainWithoutNode2(world);
+      world.runPod(2);
+      awaitOwner(world, group.groupId(), "retained:" + group.uid());
+      soon().until(() -> kept(world).equals(List.of(group)));
+      loseDisk(world, 1);
+      awaitOwner(world, group.groupId(), "retained:" + group.uid());
+    }
+  }
+
+  @Test
+  void aNodeThatMissedAnAdoptionGetsTheUidOfTheNextOne() throws Exception {
+    try (World world = new World().removalTimeout(Duration.ofSeconds(1))) {
+      RetainedGroup group = retainAgainWithoutNode2(world);
+      String uid = adopt(world, group.groupId(), group.uid());
+      world.runPod(2);
+      awaitOwner(world, group.groupId(), uid);
+      soon().until(() -> "3/3".equals(ready(world)) && kept(world).isEmpty());
+    }
+  }
+
+  @Test
+  void aNodeThatMissedTheRetentionTooGetsTheUidOfTheAdoption() throws Exception {
+    try (World world = new World().removalTimeout(Duration.ofSeconds(1))) {
+      String first = make(world, DeletionPolicy.Retain);
+      world.deletePod(2);
+      int id = keep(world);
+      adopt(world, id, first);
+      world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
+      String second = world.group("team-a").getMetadata().getUid();
+      keep(world);
+      String third = adopt(world, id, second);
+      world.runPod(2);
+      awaitOwner(world, id, third);
+    }
+  }
+
+  @Test
+  void aNodeThatMissedAnAdoptionAndTheDeletionListsWhatItHas() throws Exception {
+    try (World world = new World().removalTimeout(Duration.ofSeconds(1))) {
+      String uid = make(world, DeletionPolicy.Retain);
+      int id = keep(world);
+      world.deletePod(2);
+      adopt(world, id, uid);
+      world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Delete\"}");
+      keep(world);
+      soon().until(() -> kept(world).isEmpty());
+      world.runPod(2);
+      soon().until(() -> !kept(world).isEmpty());
+      assertThat(kept(world)).extracting(RetainedGroup::uid).containsExactly(uid);
+      world.patchSpec(
+          RaftCluster.class,
+          "demo",
+          "{\"discardedGroups\":[{\"groupId\":%d,\"uid\":\"%s\"}]}".formatted(id, uid));
+      soon().until(() -> holders(world, id).isEmpty());
+    }
+  }
+
+  /** A retained group is adopted and retained again while the node is away. */
+  private static RetainedGroup retainAgainWithoutNode2(World world) throws Exception {
+    String first = make(world, DeletionPolicy.Retain);
+    int id = keep(world);
+    world.deletePod(2);
+    String second = adopt(world, id, first);
+    world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
+    keep(world);
+    return new RetainedGroup(id, second, "team-a", world.namespace());
+  }
+
+  /** Adopts the group while one node is away, and returns the uid of the new RaftGroup. */
+  private static String adopt(World world, int id, String uid) {
+    world.adoptGroup("team-a", id, uid);
+    soon().until(() -> world.group("team-a").getStatus() != null && "2/3".equals(ready(world)));
+    return world.group("team-a").getMetadata().getUid();
+  }
+
+  private static void awaitOwner(World world, int id, String uid) {
+    soon().untilAsserted(() -> assertThat(owners(world, id)).containsExactly(uid));
+  }
+
+  @Test
   void refusesToAdoptMissingOrRenamedGroups() throws Exception {
     try (World world = new World()) {
       String uid = make(world, DeletionPolicy.Retain);

@@ -4,11 +4,14 @@ import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RetainedGroup;
 import io.multiraft.operator.admin.GroupDocument;
 import io.multiraft.operator.observe.NodeView;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Groups that are kept without a RaftGroup, as a cluster's status lists them. Of one with a single
@@ -48,8 +51,25 @@ public final class RetainedGroups {
     }
     shown.stream()
         .filter(GroupDocument::isRetained)
-        .forEach(group -> byId.put(group.groupId(), entry(group)));
+        .collect(Collectors.groupingBy(GroupDocument::groupId))
+        .forEach((id, replicas) -> byId.put(id, entry(prevailing(replicas))));
     return byId.values().stream().limit(MAX_SHOWN).toList();
+  }
+
+  /**
+   * The replica whose uid counts for a retained group: a node that missed an adoption has an
+   * earlier one. Most replicas decide, since that node may be elected, too.
+   */
+  public static GroupDocument prevailing(List<GroupDocument> replicas) {
+    Map<String, Long> counts =
+        replicas.stream()
+            .collect(Collectors.groupingBy(GroupDocument::resourceUid, Collectors.counting()));
+    return Collections.max(
+        replicas,
+        Comparator.comparing((GroupDocument one) -> !one.isFailed())
+            .thenComparing(one -> counts.get(one.resourceUid()))
+            .thenComparing(one -> !one.isOrphaned())
+            .thenComparing(GroupDocument::isLeader));
   }
 
   /** What a lost node showed last may have been adopted since. */

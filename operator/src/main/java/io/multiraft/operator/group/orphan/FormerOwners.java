@@ -108,6 +108,11 @@ public final class FormerOwners {
     owners.change(cluster, view, group, markElsewhere(observer.views(cluster), group).orElse(mark));
   }
 
+  /** Gives a replica the uid that its group has on the other nodes. */
+  void changeOwner(ClusterKey cluster, NodeView view, GroupDocument group, String uid) {
+    owners.change(cluster, view, group, uid);
+  }
+
   /**
    * Closes an earlier group of the same name on all nodes, so that clients cannot mistake one for
    * the other.

@@ -46,6 +46,8 @@ public final class OrphanedGroups implements OrphanSweep {
 
   private record Key(ClusterKey cluster, String podName, int groupId, String uid) {}
 
+  private record Owner(int groupId, String uid) {}
+
   private final NodeObserver observer;
   private final NodeCalls calls;
   private final FormerOwners formerOwners;
@@ -83,10 +85,11 @@ public final class OrphanedGroups implements OrphanSweep {
     private final ClusterKey cluster;
     private final boolean mayChange;
     private final boolean isComplete;
+    private final List<NodeView> views;
     private final long now = nanoClock.getAsLong();
     private final Set<Key> current = new HashSet<>();
     private final Map<GroupName, GroupDocument> keptByName = new HashMap<>();
-    private final Map<Integer, Boolean> hasNoResource = new HashMap<>();
+    private final Map<Owner, Boolean> hasNoResource = new HashMap<>();
 
     /** Whose members are not to be replaced on other nodes. */
     private final Set<Integer> beingRemoved = new HashSet<>();
@@ -98,6 +101,7 @@ public final class OrphanedGroups implements OrphanSweep {
       this.cluster = cluster;
       this.mayChange = mayChange;
       this.isComplete = areAllInSight(cluster);
+      this.views = observer.views(cluster);
     }
 
     void look(NodeView view, GroupDocument group) {
@@ -114,9 +118,14 @@ public final class OrphanedGroups implements OrphanSweep {
           && isDiscarded(cluster, group)
           && (group.isNameless() || hasNoResource(group))) {
         remove(view, group);
-      } else if (group.isOrphaned()) {
-        report.add(group, view.podName());
-      } else if (!group.isRetained()) {
+      } else if (group.isRetained()) {
+        if (group.isOrphaned()) {
+          report.add(group, view.podName());
+        }
+        if (mayChange) {
+          updateOwner(view, group);
+        }
+      } else {
         Duration age = age(view, group);
         if (age.compareTo(shorter(grace, REPORT_AFTER)) >= 0) {
           report.add(group, view.podName());
@@ -126,6 +135,13 @@ public final class OrphanedGroups implements OrphanSweep {
           settle(view, group, age);
         }
       }
+    }
+
+    private void updateOwner(NodeView view, GroupDocument group) {
+      GroupName name = new GroupName(group.namespace(), group.name());
+      MissedAdoption.currentUid(group, views, index.group(name))
+          .filter(uid -> hasNoResource(group))
+          .ifPresent(uid -> formerOwners.changeOwner(cluster, view, group, uid));
     }
 
     private Duration age(NodeView view, GroupDocument group) {
@@ -156,7 +172,8 @@ public final class OrphanedGroups implements OrphanSweep {
     }
 
     private boolean hasNoResource(GroupDocument group) {
-      Boolean known = hasNoResource.get(group.groupId());
+      Owner owner = new Owner(group.groupId(), group.resourceUid());
+      Boolean known = hasNoResource.get(owner);
       if (known != null) {
         return known;
       }
@@ -169,7 +186,7 @@ public final class OrphanedGroups implements OrphanSweep {
         forbiddenNanos.put(group.namespace(), now);
       }
       boolean none = isThere.filter(there -> !there).isPresent();
-      hasNoResource.put(group.groupId(), none);
+      hasNoResource.put(owner, none);
       return none;
     }
 
@@ -207,7 +224,7 @@ public final class OrphanedGroups implements OrphanSweep {
   public List<String> sweep(ClusterKey cluster, boolean mayChange) {
     Sweep sweep = new Sweep(cluster, mayChange);
     forbiddenNanos.values().removeIf(since -> sweep.now - since > FORBIDDEN_FOR.toNanos());
-    observer.views(cluster).stream()
+    sweep.views.stream()
         .filter(NodeView::isSynced)
         .forEach(view -> view.groups().forEach(group -> sweep.look(view, group)));
     firstSeenNanos

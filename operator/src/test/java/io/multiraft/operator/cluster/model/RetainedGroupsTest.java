@@ -85,6 +85,14 @@ class RetainedGroupsTest {
   }
 
   @Test
+  void listsTheUidThatMostReplicasHave() {
+    NodeView stale = Views.synced(3, List.of(group(1, "retained:earlier")));
+    NodeView first = Views.synced(1, List.of(kept(1)));
+    assertThat(list(List.of(), first, Views.synced(2, List.of(kept(1))), stale))
+        .isEqualTo(entries(1));
+  }
+
+  @Test
   void aGroupThatIsDiscardedNeedsNoVolume() {
     String spec = "{discardedGroups: [{groupId: 7, uid: u7}, {groupId: 8, uid: another}]}";
     assertThat(names(spec, 7, 8)).containsExactly("ns/g8 (retained) with id 8");
