@@ -119,6 +119,15 @@ final class StateRoutes {
     lookup.member(request.groupId());
     CompletableFuture<Void> changed =
         groups.changeOwner(request.groupId(), body.expectedUid(), body.uid());
-    return changed.thenApply(done -> Reply.json(200, lookup.document(request.groupId())));
+    return changed.handle(
+        (done, failure) -> {
+          if (failure != null) {
+            lookup.member(request.groupId()); // a removal may have come first
+            throw failure instanceof CompletionException wrapped
+                ? wrapped
+                : new CompletionException(failure);
+          }
+          return Reply.json(200, lookup.document(request.groupId()));
+        });
   }
 }

@@ -1,0 +1,42 @@
+package io.multiraft.node.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.multiraft.node.TestCluster;
+import io.multiraft.node.group.manager.GroupManager;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StateRoutesTest {
+  @Test
+  void ownerChangeDuringRemovalFindsNoGroup(@TempDir Path directory) throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, 1)) {
+      GroupManager groups = cluster.node(1).groups();
+      groups.add(List.of(cluster.spec(1))).get(60, TimeUnit.SECONDS);
+      String uid = cluster.spec(1).uid();
+      byte[] body = "{\"expectedUid\":\"%s\",\"uid\":\"next\"}".formatted(uid).getBytes(UTF_8);
+      Documents.read(body, Documents.ChangeOwner.class); // the first parse outlasts a removal
+      AdminRequest request =
+          new AdminRequest(
+              "POST", List.of("v1", "groups", "1", "owner"), Map.of(), null, null, true, body);
+      StateRoutes routes = new StateRoutes(groups, new GroupLookup(groups));
+
+      CompletableFuture<?> removed = groups.remove(1, uid, OptionalInt.empty());
+      Reply reply =
+          CompletableFuture.completedFuture(request)
+              .thenCompose(routes::owner)
+              .exceptionally(failure -> AdminHandler.replyTo(failure, request))
+              .get(60, TimeUnit.SECONDS);
+
+      removed.get(60, TimeUnit.SECONDS);
+      assertThat(reply.status()).as("%s", reply.body()).isEqualTo(404);
+    }
+  }
+}
