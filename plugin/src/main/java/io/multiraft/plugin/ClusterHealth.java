@@ -30,7 +30,8 @@ final class ClusterHealth {
         readable ? (int) pods.stream().filter(Pod::ready).count() : null,
         problems(cluster.conditions()),
         readable ? pods.stream().map(pod -> node(cluster, pod, reports)).toList() : List.of(),
-        groups.stream().map(group -> new GroupHealth(group, pods, reports).status()).toList());
+        groups.stream().map(group -> new GroupHealth(group, pods, reports).status()).toList(),
+        cluster.retainedGroups());
   }
 
   /** Conditions that report a problem, except Ready, which the members show anyway. */

@@ -23,6 +23,7 @@ final class OutputDocuments {
    * A RaftCluster.
    *
    * @param wantedNodes missing if the user may not read the cluster, as are {@code readyNodes}
+   * @param retainedGroups how many groups without a RaftGroup its status lists; missing if none
    */
   @JsonInclude(Include.NON_NULL)
   record ClusterStatus(
@@ -32,7 +33,8 @@ final class OutputDocuments {
       Integer readyNodes,
       List<Problem> problems,
       List<NodeStatus> nodes,
-      List<GroupStatus> groups) {}
+      List<GroupStatus> groups,
+      @JsonInclude(Include.NON_DEFAULT) int retainedGroups) {}
 
   /** A condition that is not as it should be. */
   record Problem(String condition, String reason, String message) {}

@@ -27,6 +27,7 @@ record Resources(List<Cluster> clusters, List<Group> groups, List<Pod> pods) {
    * @param disrupted the node that the operator is replacing, or empty
    * @param tlsMode source of the certificates: Operator, Secret or Disabled
    * @param tlsSecret name of the Secret if that is the source
+   * @param retainedGroups how many groups without a RaftGroup its status lists
    */
   record Cluster(
       String namespace,
@@ -36,6 +37,7 @@ record Resources(List<Cluster> clusters, List<Group> groups, List<Pod> pods) {
       String disrupted,
       String tlsMode,
       String tlsSecret,
+      int retainedGroups,
       List<Condition> conditions) {}
 
   /** A member of a group in the operator's last status. */
@@ -219,6 +221,7 @@ record Resources(List<Cluster> clusters, List<Group> groups, List<Pod> pods) {
             "",
             group.encrypted() ? "Operator" : "Disabled",
             "",
+            0,
             List.of());
     String port = group.endpoint().replaceFirst(".*:", "");
     List<Pod> nodes =
@@ -283,6 +286,7 @@ record Resources(List<Cluster> clusters, List<Group> groups, List<Pod> pods) {
         text(item, "/status/disruption/pod"),
         item.at("/spec/tls/mode").asText("Operator"),
         text(item, "/spec/tls/secretName"),
+        item.at("/status/retainedGroups").size(),
         conditions(item));
   }
 

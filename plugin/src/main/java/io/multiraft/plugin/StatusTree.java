@@ -27,6 +27,9 @@ final class StatusTree {
   /** The same for healthy ones. */
   private static final int MAX_HEALTHY_GROUPS = 20;
 
+  /** Maximum length of {@code status.retainedGroups} of a RaftCluster. */
+  private static final int MAX_LISTED_RETAINED = 100;
+
   private final ClusterStatus cluster;
   private final boolean showsAll;
 
@@ -48,7 +51,19 @@ final class StatusTree {
     } else {
       below.addAll(mostImportantGroups());
     }
+    if (cluster.retainedGroups() > 0) {
+      below.add(retained(cluster.retainedGroups()));
+    }
     return new TreeNode(TextStyle.NAME.on(cluster.name()) + "  " + summary(), below);
+  }
+
+  private static TreeNode retained(int count) {
+    return TreeNode.leaf(
+        TextStyle.FAINT.on(
+            "%s%s without a RaftGroup (see status.retainedGroups of the RaftCluster)"
+                .formatted(
+                    count >= MAX_LISTED_RETAINED ? "at least " : "",
+                    Selection.count(count, "retained group", "retained groups"))));
   }
 
   private boolean hasMany() {

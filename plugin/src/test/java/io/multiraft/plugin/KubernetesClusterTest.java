@@ -87,7 +87,8 @@ class KubernetesClusterTest {
     cluster =
         new KubernetesCluster(
             new Kubectl(kubectl.toString(), List.of()),
-            new Resources.Cluster("default", "demo", 2, List.of(), "", "Disabled", "", List.of()));
+            new Resources.Cluster(
+                "default", "demo", 2, List.of(), "", "Disabled", "", 0, List.of()));
   }
 
   @AfterEach

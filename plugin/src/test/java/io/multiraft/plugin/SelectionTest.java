@@ -60,7 +60,15 @@ class SelectionTest {
                         .map(
                             name ->
                                 new Resources.Cluster(
-                                    namespace, name, 3, List.of(), "", "Operator", "", List.of())))
+                                    namespace,
+                                    name,
+                                    3,
+                                    List.of(),
+                                    "",
+                                    "Operator",
+                                    "",
+                                    0,
+                                    List.of())))
             .toList();
     assertThat(
             Selection.clusters(new Resources(clusters, List.of(), List.of()), "rcl/demo").stream()
@@ -71,7 +79,7 @@ class SelectionTest {
   @Test
   void findsTheNodesOfAGroupInTheNamespaceOfItsCluster() {
     Resources.Cluster cluster =
-        new Resources.Cluster("platform", "demo", 3, List.of(), "", "Operator", "", List.of());
+        new Resources.Cluster("platform", "demo", 3, List.of(), "", "Operator", "", 0, List.of());
     Resources.Group guest =
         new Resources.Group(
             "shop",

@@ -19,6 +19,18 @@ class StatusCommandTest {
   @TempDir private Path directory;
 
   @Test
+  void mentionsRetainedGroups() throws IOException {
+    try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
+      assertThat(cluster.run("status").out()).doesNotContain("retained");
+
+      cluster.replaceInResources(
+          "\"RaftCluster\"", "\"RaftCluster\",\"status\":{\"retainedGroups\":[{},{}]}");
+      assertThat(cluster.run("status").out()).contains(" 2 retained groups without a RaftGroup");
+      assertThat(cluster.run("status", "-o", "yaml").out()).contains("retainedGroups: 2");
+    }
+  }
+
+  @Test
   void reportsGroupsWhoseClusterDoesNotExist() throws IOException {
     try (FakeCluster cluster = new FakeCluster(directory, List.of("team-a"))) {
       cluster.replaceInResources(REFERENCE, REFERENCE.replace("demo", "dmeo"));

@@ -25,7 +25,7 @@ class StatusTreeTest {
   private static final Condition HEALTHY = new Condition("Healthy", true, "NoProblems", "");
 
   private static Cluster cluster(Condition... conditions) {
-    return new Cluster("default", "demo", 3, List.of(), "", "Disabled", "", List.of(conditions));
+    return new Cluster("default", "demo", 3, List.of(), "", "Disabled", "", 0, List.of(conditions));
   }
 
   private static Pod pod(int ordinal, String trouble) {
