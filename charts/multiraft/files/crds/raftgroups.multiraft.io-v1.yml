@@ -93,8 +93,8 @@ spec:
             description: "The desired state of the group."
             properties:
               adopt:
-                description: "Takes over a group of the same name that was kept without\
-                  \ its RaftGroup, with its data. Cannot be changed."
+                description: "Takes over a group of the same name that was retained\
+                  \ without its RaftGroup, with its data. Cannot be changed."
                 properties:
                   groupId:
                     description: "The group's id, from the RaftCluster's status.retainedGroups."
@@ -679,8 +679,8 @@ spec:
             description: "The desired state of the group."
             properties:
               adopt:
-                description: "Takes over a group of the same name that was kept without\
-                  \ its RaftGroup, with its data. Cannot be changed."
+                description: "Takes over a group of the same name that was retained\
+                  \ without its RaftGroup, with its data. Cannot be changed."
                 properties:
                   groupId:
                     description: "The group's id, from the RaftCluster's status.retainedGroups."

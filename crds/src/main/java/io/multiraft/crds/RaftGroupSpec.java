@@ -89,7 +89,7 @@ public record RaftGroupSpec(
         @Default("false")
         Boolean paused,
     @JsonPropertyDescription(
-            "Takes over a group of the same name that was kept without its RaftGroup, with "
+            "Takes over a group of the same name that was retained without its RaftGroup, with "
                 + "its data. Cannot be changed.")
         Adoption adopt,
     @JsonPropertyDescription(

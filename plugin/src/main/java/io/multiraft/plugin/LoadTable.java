@@ -31,7 +31,7 @@ final class LoadTable {
     }
     for (GroupLoad group : groups) {
       List<Cell> row = new ArrayList<>();
-      String mark = RetainedGroups.isKept(group.ref().uid()) ? " (kept)" : "";
+      String mark = RetainedGroups.isKept(group.ref().uid()) ? " (retained)" : "";
       row.add(new Cell(group.ref().name() + mark, TextStyle.NAME));
       if (namespaces) {
         row.add(Cell.of(group.ref().namespace()));

@@ -72,7 +72,7 @@ class TopCommandTest {
       assertThat(cluster.run("top").out().lines().skip(1))
           .satisfiesExactly(
               line -> assertThat(line).matches("team-0000 +demo-1 .*"),
-              line -> assertThat(line).matches("team-0000 \\(kept\\) +none .*"));
+              line -> assertThat(line).matches("team-0000 \\(retained\\) +none .*"));
     }
   }
 

@@ -70,7 +70,7 @@ final class Diagnosis {
   private Finding find(
       Replica any, List<GroupView.Member> members, Optional<KnownGroup> known, int used) {
     if (any.uid() != null && any.uid().startsWith(RETAINED)) {
-      return new Finding(Health.CLOSED, "Kept without its RaftGroup; closed to clients");
+      return new Finding(Health.CLOSED, "Retained without its RaftGroup; closed to clients");
     }
     if (leader == 0) {
       return leaderless(members);

@@ -32,7 +32,7 @@ public enum Reason {
   ORPHANED_GROUPS(
       "OrphanedGroups",
       "Nodes have groups without a RaftGroup: %s. The remains of deleted groups are"
-          + " removed automatically. Others are kept, closed to clients. To restore one, set"
+          + " removed automatically. Others are retained, closed to clients. To restore one, set"
           + " spec.adopt in a new RaftGroup. To delete one, add it to spec.discardedGroups of"
           + " the RaftCluster; 'kubectl raft discard' deletes all."),
   OBJECT_REFUSED("ObjectRefused", "The API server refused %s: %s"),

@@ -25,7 +25,8 @@ final class OrphanReport {
   void add(GroupDocument group, String podName) {
     String words =
         group.isNameless()
-            ? "a damaged group that is kept (id %d, uid %s".formatted(group.groupId(), uid(group))
+            ? "a damaged group that is retained (id %d, uid %s"
+                .formatted(group.groupId(), uid(group))
             : "%s/%s (id %d, uid %s"
                 .formatted(group.namespace(), group.name(), group.groupId(), group.resourceUid());
     podsByGroup.computeIfAbsent(words, first -> new TreeSet<>()).add(podName);

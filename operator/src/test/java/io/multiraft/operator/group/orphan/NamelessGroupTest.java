@@ -100,7 +100,7 @@ class NamelessGroupTest {
   void reportsAndKeepsOrphans() throws Exception {
     open(List.of());
     assertThat(sweep())
-        .containsExactly("a damaged group that is kept (id 7, uid unknown, on demo-0)");
+        .containsExactly("a damaged group that is retained (id 7, uid unknown, on demo-0)");
   }
 
   @Test
