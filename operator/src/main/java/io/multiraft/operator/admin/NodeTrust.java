@@ -68,6 +68,39 @@ public final class NodeTrust extends X509ExtendedTrustManager {
     return context;
   }
 
+  /**
+   * Checks that nodes which trust these authorities let the holder of this certificate in.
+   *
+   * @throws GeneralSecurityException with a sentence that says why not
+   */
+  public static void checkAccepted(String clusterName, String authorities, String certificate)
+      throws GeneralSecurityException {
+    X509Certificate[] chain = certificates("tls.crt", certificate).toArray(X509Certificate[]::new);
+    X509TrustManager chains = chains(certificates("ca.crt", authorities));
+    try {
+      chain[0].checkValidity();
+    } catch (CertificateException e) {
+      throw new CertificateException(
+          "tls.crt is valid only from %s to %s"
+              .formatted(chain[0].getNotBefore().toInstant(), chain[0].getNotAfter().toInstant()),
+          e);
+    }
+    try {
+      chains.checkClientTrusted(chain, "UNKNOWN");
+    } catch (CertificateException e) {
+      throw new CertificateException(
+          "nodes that trust ca.crt refuse tls.crt: " + e.getMessage(), e);
+    }
+    String roles = "multiraft://" + clusterName + "/";
+    Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
+    if (names == null
+        || names.stream()
+            .noneMatch(
+                name -> name.get(0).equals(URI_NAME) && ((String) name.get(1)).startsWith(roles))) {
+      throw new CertificateException("tls.crt lacks the URI name " + roles + "node");
+    }
+  }
+
   private static X509TrustManager chains(List<X509Certificate> authorities)
       throws GeneralSecurityException {
     KeyStore store = emptyStore();

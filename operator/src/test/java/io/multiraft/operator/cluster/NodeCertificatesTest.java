@@ -3,6 +3,7 @@ package io.multiraft.operator.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -16,9 +17,12 @@ import io.multiraft.operator.status.EventRecorder;
 import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.tls.Authority;
 import io.multiraft.operator.tls.Credential;
+import io.multiraft.operator.tls.Purpose;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +30,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The nodes' Secret when it gets large, is refused, or was edited. */
 class NodeCertificatesTest {
@@ -87,6 +93,33 @@ class NodeCertificatesTest {
       assertThat(certificates(api).ensure(Settings.of("{}"))).isEmpty();
       assertThat(SecretStore.text(secrets.read("default", "demo-admin").orElseThrow(), "tls.key"))
           .isNotEqualTo(other);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "demo.default, false, 0, nodes that trust ca.crt refuse tls.crt",
+    "demo.default, true, 100, tls.crt is valid only from",
+    "demo.other, true, 0, tls.crt lacks the URI name multiraft://demo.default/node"
+  })
+  void reportsAUsersCertificateThatNodesRefuse(
+      String cluster, boolean isTrusted, int daysOld, String why) throws Exception {
+    Instant issued = Instant.now().minus(Duration.ofDays(daysOld));
+    Authority signer = Authority.create(issued);
+    Authority trusted = isTrusted ? signer : Authority.create(issued);
+    Credential nodes = signer.issue(Purpose.nodes(cluster, List.of("demo"), List.of()), issued);
+    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
+      new SecretStore(api.client())
+          .create(
+              new ObjectMetaBuilder().withNamespace("default").withName("given").build(),
+              "kubernetes.io/tls",
+              Map.of(
+                  "ca.crt", trusted.credential().certificatePem(),
+                  "tls.crt", nodes.certificatePem(),
+                  "tls.key", nodes.keyPem()));
+
+      assertThat(certificates(api).ensure(Settings.of("tls: {mode: Secret, secretName: given}")))
+          .hasValueSatisfying(found -> assertThat(found.message()).contains(why));
     }
   }
 

@@ -361,6 +361,15 @@ public final class ClusterCertificates {
         secrets
             .read(settings.namespace(), name)
             .orElseThrow(() -> new UnusableSecretException(name, "it does not exist"));
+    // Nodes keep their last good certificate in place of a wrong one, and so does the operator.
+    try {
+      NodeTrust.checkAccepted(
+          CertificateNames.clusterName(settings),
+          SecretStore.text(secret, CertificateIssuer.AUTHORITIES),
+          SecretStore.text(secret, CertificateIssuer.CERTIFICATE));
+    } catch (GeneralSecurityException e) {
+      throw new UnusableSecretException(name, e.getMessage());
+    }
     use(settings, known, name, key -> SecretStore.text(secret, key));
   }
 
