@@ -76,6 +76,8 @@ final class ScaleDownPlanner {
    * @param tooLarge groups that need more nodes than are wanted
    * @param mayLoseUnreached what nothing shows any more may be lost with a node out of reach: all
    *     other nodes are in sight, and volumes outlive their nodes
+   * @param failingTemplate pods that do not work with a new template which no wanted pod has yet;
+   *     without them, the rolling change would try it on the next
    */
   record Situation(
       int wanted,
@@ -84,7 +86,8 @@ final class ScaleDownPlanner {
       List<Node> surplus,
       List<Node> returning,
       List<String> tooLarge,
-      boolean mayLoseUnreached) {}
+      boolean mayLoseUnreached,
+      List<String> failingTemplate) {}
 
   /** How far it is, for people. */
   sealed interface State {
@@ -172,7 +175,9 @@ final class ScaleDownPlanner {
   }
 
   private static boolean mayGo(Situation now, Node node) {
-    if (!now.leaving().contains(node.pod()) || !node.making().isEmpty()) {
+    if (!now.leaving().contains(node.pod())
+        || now.failingTemplate().contains(node.pod())
+        || !node.making().isEmpty()) {
       return false;
     }
     return node.isReached()
@@ -183,6 +188,9 @@ final class ScaleDownPlanner {
   private static String why(Situation now, Node node) {
     if (!now.leaving().contains(node.pod())) {
       return node.pod() + " is about to be drained";
+    } else if (now.failingTemplate().contains(node.pod())) {
+      return node.pod()
+          + " stays until it is ready with the new pod template, or that is corrected or taken back";
     } else if (!node.making().isEmpty()) {
       return "waiting for %s to be created on %s%s"
           .formatted(GroupLists.abbreviate(node.making()), node.pod(), WHAT_HELPS);

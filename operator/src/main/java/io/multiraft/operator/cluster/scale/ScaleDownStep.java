@@ -11,6 +11,8 @@ import io.multiraft.operator.cluster.model.GroupsOnNodes;
 import io.multiraft.operator.cluster.model.LeavingNodes;
 import io.multiraft.operator.cluster.model.RetainedGroups;
 import io.multiraft.operator.cluster.node.Drains;
+import io.multiraft.operator.cluster.node.PodReadiness;
+import io.multiraft.operator.cluster.objects.TemplateHash;
 import io.multiraft.operator.cluster.scale.ScaleDownPlanner.Confirmed;
 import io.multiraft.operator.cluster.scale.ScaleDownPlanner.Node;
 import io.multiraft.operator.cluster.scale.ScaleDownPlanner.Plan;
@@ -118,7 +120,25 @@ public final class ScaleDownStep {
         surplus,
         returning,
         surplus.isEmpty() ? List.of() : tooLarge(key, cluster, wanted, views),
-        othersInSight && RETAIN.equals(settings.storage().whenScaled()));
+        othersInSight && RETAIN.equals(settings.storage().whenScaled()),
+        failingTemplate(cluster, settings, wanted, pods));
+  }
+
+  /** Not pods that find no Kubernetes node: fewer of them may be the cure. */
+  private static List<String> failingTemplate(
+      RaftCluster cluster, ClusterSettings settings, int wanted, List<Pod> pods) {
+    List<Pod> current =
+        pods.stream()
+            .filter(pod -> TemplateHash.isMadeWith(pod, settings, cluster.getSpec().podTemplate()))
+            .toList();
+    if (current.stream()
+        .anyMatch(pod -> Names.ordinal(settings.name(), pod.getMetadata().getName()) < wanted)) {
+      return List.of();
+    }
+    return current.stream()
+        .filter(pod -> !PodReadiness.isReady(pod) && pod.getSpec().getNodeName() != null)
+        .map(pod -> pod.getMetadata().getName())
+        .toList();
   }
 
   private List<String> tooLarge(

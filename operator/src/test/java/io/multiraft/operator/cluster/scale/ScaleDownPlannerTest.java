@@ -94,7 +94,8 @@ class ScaleDownPlannerTest {
       List<String> leaving, boolean mayLose, List<String> tooLarge, Draft... surplus) {
     List<Node> nodes = List.of(surplus).stream().map(Draft::node).toList();
     return ScaleDownPlanner.plan(
-        new Situation(3, 3 + nodes.size(), leaving, nodes, List.of(), tooLarge, mayLose));
+        new Situation(
+            3, 3 + nodes.size(), leaving, nodes, List.of(), tooLarge, mayLose, List.of()));
   }
 
   @Test
@@ -171,7 +172,14 @@ class ScaleDownPlannerTest {
   private static Plan back(Draft returning) {
     return ScaleDownPlanner.plan(
         new Situation(
-            5, 5, List.of("demo-3"), List.of(), List.of(returning.node()), List.of(), true));
+            5,
+            5,
+            List.of("demo-3"),
+            List.of(),
+            List.of(returning.node()),
+            List.of(),
+            true,
+            List.of()));
   }
 
   @Test
@@ -331,7 +339,8 @@ class ScaleDownPlannerTest {
           returning.add(shown);
         }
       }
-      return new Situation(wanted, disks.size(), leaving, surplus, returning, List.of(), true);
+      return new Situation(
+          wanted, disks.size(), leaving, surplus, returning, List.of(), true, List.of());
     }
   }
 }

@@ -2,11 +2,18 @@ package io.multiraft.operator.cluster.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.operator.admin.GroupDocument;
 import io.multiraft.operator.cluster.Settings;
+import io.multiraft.operator.cluster.model.ClusterSettings;
 import io.multiraft.operator.cluster.model.NoRaftGroups;
+import io.multiraft.operator.cluster.node.Drains;
+import io.multiraft.operator.cluster.objects.NodeStatefulSet;
+import io.multiraft.operator.cluster.objects.TemplateHash;
 import io.multiraft.operator.fake.FakeApiServer;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.Views;
@@ -68,6 +75,40 @@ class ScaleDownStepTest {
     assertWaits(last, group(7, "retained:u7", "FOLLOWER", 9, 1, 2, 3));
   }
 
+  /** Or the rolling change goes on, and breaks a pod that has members. */
+  @Test
+  void keepsAPodThatFailsWithATemplateWhichNoOtherHas() throws Exception {
+    Pod failing = notReady("demo-3", "replicas: 4", "machine");
+    Pod other = notReady("demo-0", "image: old", "machine");
+    assertThat(advance(List.of(other, failing)).upToDate().orElseThrow().message())
+        .contains("demo-3 stays until it is ready with the new pod template");
+    assertThat(advance(List.of(other, failing)).replicas()).isEqualTo(4);
+
+    assertThat(advance(List.of(other, notReady("demo-3", "image: bad", "machine"))).replicas())
+        .as("the template was corrected")
+        .isEqualTo(3);
+    assertThat(advance(List.of(notReady("demo-0", "replicas: 4", "machine"), failing)).replicas())
+        .as("a pod that stays has it, too")
+        .isEqualTo(3);
+    assertThat(advance(List.of(other, notReady("demo-3", "replicas: 4", null))).replicas())
+        .as("there is no room for it")
+        .isEqualTo(3);
+  }
+
+  private static Pod notReady(String name, String spec, String machine) {
+    ClusterSettings settings = Settings.of(spec);
+    StatefulSet set = TemplateHash.annotate(NodeStatefulSet.build(settings), settings, null);
+    return new PodBuilder()
+        .withNewMetadataLike(set.getSpec().getTemplate().getMetadata())
+        .withName(name)
+        .withUid(name)
+        .endMetadata()
+        .withNewSpec()
+        .withNodeName(machine)
+        .endSpec()
+        .build();
+  }
+
   private static void assertWaits(GroupDocument onDemo3, GroupDocument onDemo0) throws Exception {
     ScaleDownStep.Outcome outcome = advance(onDemo3, onDemo0);
     assertThat(outcome.replicas()).isEqualTo(4);
@@ -77,19 +118,29 @@ class ScaleDownStepTest {
 
   private static ScaleDownStep.Outcome advance(GroupDocument onDemo3, GroupDocument onDemo0)
       throws Exception {
+    return advance(List.of(), List.of(onDemo3), List.of(onDemo0));
+  }
+
+  private static ScaleDownStep.Outcome advance(List<Pod> pods) throws Exception {
+    return advance(pods, List.of(), List.of());
+  }
+
+  private static ScaleDownStep.Outcome advance(
+      List<Pod> pods, List<GroupDocument> onDemo3, List<GroupDocument> onDemo0) throws Exception {
     try (FakeApiServer api = new FakeApiServer((method, body) -> "{}")) {
-      return new ScaleDownStep(null, new NoRaftGroups(), new EventRecorder(api.client()))
+      return new ScaleDownStep(
+              new Drains(null, null, null), new NoRaftGroups(), new EventRecorder(api.client()))
           .advance(
               new ClusterKey("default", "demo"),
               CLUSTER,
               Settings.of("replicas: 4"),
               4,
-              List.of(),
+              pods,
               List.of(
-                  Views.synced(1, List.of(onDemo0)),
+                  Views.synced(1, onDemo0),
                   Views.synced(2, List.of()),
                   Views.synced(3, List.of()),
-                  Views.lost(4, List.of(onDemo3))));
+                  Views.lost(4, onDemo3)));
     }
   }
 
