@@ -5,13 +5,16 @@ import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftClusterStatus;
 import io.multiraft.operator.admin.GroupDocument;
 import io.multiraft.operator.cluster.assessment.ClusterAssessment;
+import io.multiraft.operator.cluster.assessment.MissingPods;
 import io.multiraft.operator.cluster.assessment.ObservedCluster;
 import io.multiraft.operator.cluster.event.ClusterEvents;
 import io.multiraft.operator.cluster.model.RetainedGroups;
 import io.multiraft.operator.cluster.rollout.RolloutStep;
 import io.multiraft.operator.kubernetes.Names;
 import io.multiraft.operator.observe.NodeView;
+import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Conditions;
+import io.multiraft.operator.status.Reason;
 import io.multiraft.operator.status.StatusWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +40,7 @@ public final class ClusterStatusStep {
   private final Duration countsInterval;
   private final ClusterEvents events;
   private final Map<String, Long> lastWriteNanos = new ConcurrentHashMap<>();
+  private final MissingPods missingPods = new MissingPods();
 
   public ClusterStatusStep(KubernetesClient client, Duration countsInterval, ClusterEvents events) {
     this.writer = new StatusWriter<>(client, RaftCluster::new);
@@ -50,6 +54,7 @@ public final class ClusterStatusStep {
 
   void forget(RaftCluster cluster) {
     writer.forget(cluster);
+    missingPods.forget(cluster.getMetadata().getUid());
     lastWriteNanos.remove(cluster.getMetadata().getUid());
   }
 
@@ -92,7 +97,7 @@ public final class ClusterStatusStep {
         : AFTER_CONFLICT;
   }
 
-  private static RaftClusterStatus status(
+  private RaftClusterStatus status(
       RaftCluster cluster,
       ObservedCluster observed,
       RolloutStep.Outcome rollout,
@@ -102,6 +107,11 @@ public final class ClusterStatusStep {
         !observed.views().isEmpty()
             && observed.views().stream()
                 .noneMatch(view -> view.contact() == NodeView.Contact.CONNECTING);
+    boolean wereRefused =
+        Conditions.find(before.conditions(), ConditionType.HEALTHY)
+            .filter(one -> one.reason().equals(Reason.PODS_REFUSED.text()))
+            .isPresent();
+    List<String> refused = missingPods.refused(observed, wereRefused);
     int ready = observed.readyPodNames().size();
     return new RaftClusterStatus(
         generation,
@@ -120,7 +130,7 @@ public final class ClusterStatusStep {
         Names.selectorText(observed.settings().name()),
         Conditions.merge(
             before.conditions(),
-            ClusterAssessment.of(observed, rollout.upToDate()),
+            ClusterAssessment.of(observed, rollout.upToDate(), refused),
             generation,
             Instant.now()));
   }

@@ -29,12 +29,19 @@ public final class ClusterAssessment {
   /** Each has a sentence of its own. */
   private static final int MOST_TROUBLES = 3;
 
+  /** The conditions, if every pod that is missing counts as refused. */
+  public static List<Finding> of(ObservedCluster observed, Optional<Finding> rollout) {
+    return of(observed, rollout, observed.refusedPodNames());
+  }
+
   /**
    * The conditions.
    *
    * @param rollout what a rolling change under way says of {@code UpToDate}
+   * @param refused pods that Kubernetes does not make
    */
-  public static List<Finding> of(ObservedCluster observed, Optional<Finding> rollout) {
+  public static List<Finding> of(
+      ObservedCluster observed, Optional<Finding> rollout, List<String> refused) {
     int wanted = observed.settings().replicas();
     List<String> waiting = new ArrayList<>(observed.expectedPodNames());
     waiting.removeAll(observed.readyPodNames());
@@ -49,7 +56,7 @@ public final class ClusterAssessment {
             ? Finding.yes(AVAILABLE, Reason.MAJORITY_READY)
             : Finding.no(AVAILABLE, Reason.MAJORITY_NOT_READY, ready, wanted));
     findings.add(upToDate(observed, rollout));
-    findings.add(healthy(observed));
+    findings.add(healthy(observed, refused));
     if (observed.progress().obstacle().isPresent()) {
       findings.add(as(STALLED, true, observed.progress().obstacle().get().finding()));
     } else if (observed.progress().lostVolumes().needsSomebody()) {
@@ -116,14 +123,13 @@ public final class ClusterAssessment {
     return Finding.no(HEALTHY, Reason.PODS_FAILING, words);
   }
 
-  private static Finding healthy(ObservedCluster observed) {
+  private static Finding healthy(ObservedCluster observed, List<String> refused) {
     if (observed.progress().obstacle().isPresent()) {
       return as(HEALTHY, false, observed.progress().obstacle().get().finding());
     }
     if (observed.progress().lostVolumes().healthy().isPresent()) {
       return observed.progress().lostVolumes().healthy().get();
     }
-    List<String> refused = observed.refusedPodNames();
     if (!refused.isEmpty()) {
       String set = observed.settings().name();
       return Finding.no(HEALTHY, Reason.PODS_REFUSED, String.join(", ", refused), set);

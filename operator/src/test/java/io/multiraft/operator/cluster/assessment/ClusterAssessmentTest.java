@@ -56,25 +56,44 @@ class ClusterAssessmentTest {
 
   private static Optional<Finding> find(
       ConditionType type, StatefulSet set, List<NodeView> views, List<Pod> pods) {
-    ObservedCluster observed =
-        new ObservedCluster(
-            NOW,
-            SETTINGS,
-            false,
-            set,
-            pods,
-            views,
-            Optional.empty(),
-            new ObservedCluster.Progress(
-                Optional.empty(),
-                List.of(),
-                VolumeStep.Outcome.NOTHING,
-                LostVolumeStep.Outcome.NOTHING,
-                new ScaleDownStep.Outcome(3, List.of(), Optional.empty()),
-                List.of()));
-    return ClusterAssessment.of(observed, Optional.empty()).stream()
+    return ClusterAssessment.of(observed(NOW, set, views, pods), Optional.empty()).stream()
         .filter(one -> one.type() == type)
         .findFirst();
+  }
+
+  private static ObservedCluster observed(
+      Instant now, StatefulSet set, List<NodeView> views, List<Pod> pods) {
+    return new ObservedCluster(
+        now,
+        SETTINGS,
+        false,
+        set,
+        pods,
+        views,
+        Optional.empty(),
+        new ObservedCluster.Progress(
+            Optional.empty(),
+            List.of(),
+            VolumeStep.Outcome.NOTHING,
+            LostVolumeStep.Outcome.NOTHING,
+            new ScaleDownStep.Outcome(3, List.of(), Optional.empty()),
+            List.of()));
+  }
+
+  @Test
+  void podsCountAsRefusedOnlyWhenTheyStayMissing() {
+    MissingPods missing = new MissingPods();
+    assertThat(missing.refused(withoutPods(0, 0), false)).isEmpty();
+    assertThat(missing.refused(withoutPods(5, 3), false)).as("they were made").isEmpty();
+    assertThat(missing.refused(withoutPods(20, 0), false)).as("and are replaced").isEmpty();
+    assertThat(missing.refused(withoutPods(30, 0), false)).hasSize(3);
+    assertThat(new MissingPods().refused(withoutPods(31, 0), true))
+        .as("an operator that takes over")
+        .hasSize(3);
+  }
+
+  private static ObservedCluster withoutPods(int seconds, int made) {
+    return observed(NOW.plusSeconds(seconds), seen(2, made), List.of(), List.of());
   }
 
   /** A quota or a policy refuses pods, and there is no pod that could be described. */
