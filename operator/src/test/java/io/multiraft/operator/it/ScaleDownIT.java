@@ -13,6 +13,7 @@ import io.multiraft.crds.RaftGroupSpec.DeletionPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -61,6 +62,34 @@ class ScaleDownIT {
       soon().until(() -> world.playPods() && isSettled(world, 4));
       assertThat(world.fleet().node(3).groupIds()).as("nothing came back").isEmpty();
     }
+  }
+
+  @Test
+  void aMemberWaitsWithoutAWarningForANodeThatRestarts() throws Exception {
+    try (World world = new World()) {
+      start(world, 4, 2);
+      String group =
+          groups(2).stream().filter(one -> nodes(world, one).contains("demo-3")).findAny().get();
+      int spare =
+          IntStream.range(0, 3)
+              .filter(one -> !nodes(world, group).contains("demo-" + one))
+              .findAny()
+              .getAsInt();
+      world.fleet().node(spare).stop();
+      scale(world, 3);
+      soon().until(() -> whyNotUpToDate(world, group).isPresent());
+      assertThat(whyNotUpToDate(world, group)).contains("ChangingMembers");
+
+      world.runPod(spare);
+      soon().until(() -> world.playPods() && isSettled(world, 3));
+    }
+  }
+
+  private static Optional<String> whyNotUpToDate(World world, String group) {
+    return world
+        .condition(group, "UpToDate")
+        .filter(one -> one.status() == Condition.Status.False)
+        .map(Condition::reason);
   }
 
   /** More groups than may move, or write their status, at once. */

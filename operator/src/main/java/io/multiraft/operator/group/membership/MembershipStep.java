@@ -33,6 +33,7 @@ import io.multiraft.operator.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -175,6 +176,14 @@ public final class MembershipStep {
           changing("waiting for the moves of other groups"), Optional.of(WaitQueue.RECHECK_AFTER));
     }
     moves.cancel(key, name);
+    if (step instanceof Step.NoSpare noSpare && noSpare.goneNodeIds().isEmpty()) {
+      Map<String, Duration> hosts = possibleHosts(key, cluster, leader, views, refused);
+      if (hosts.size() >= who.voters() + who.learners()) {
+        return new Outcome(
+            changing("waiting for a node that can take a new member"),
+            Optional.of(untilReplacement(hosts, replaceAfter)));
+      }
+    }
     Optional<Duration> again = commands.start(step, key, leader, views);
     boolean someoneAway = now.seats().stream().anyMatch(seat -> seat.health() == Health.AWAY);
     List<Finding> findings = new ArrayList<>(findings(step, key, now));
@@ -191,6 +200,31 @@ public final class MembershipStep {
     return new Outcome(
         findings,
         again.isEmpty() && someoneAway ? Optional.of(untilReplacement(away, replaceAfter)) : again);
+  }
+
+  /**
+   * The wanted pods that can host a member of the group, now or when they have started, and for how
+   * long each has been out of reach.
+   */
+  private Map<String, Duration> possibleHosts(
+      ClusterKey key,
+      RaftCluster cluster,
+      GroupDocument leader,
+      List<NodeView> views,
+      Set<String> refused) {
+    Set<String> unfit = new HashSet<>(refused);
+    ObservedReplica.of(views, leader.groupId()).stream()
+        .filter(seen -> seen.group().isPresent() && seen.group(leader.uid()).isEmpty())
+        .forEach(seen -> unfit.add(seen.podName()));
+    Map<String, Duration> hosts = new HashMap<>();
+    for (int nodeId = 1; nodeId <= cluster.getSpec().replicas(); nodeId++) {
+      String pod = Names.podName(key, nodeId);
+      if (!unfit.contains(pod) && !commands.refusals().isFinal(leader.uid(), pod)) {
+        hosts.put(pod, unreachableTimes.unreachableFor(key, pod, views, nanoClock.getAsLong()));
+      }
+    }
+    hosts.values().removeIf(away -> away.toSeconds() >= cluster.getSpec().replaceAfterSeconds());
+    return hosts;
   }
 
   /** What is said of a member that is to be made on a node that a person has drained. */
