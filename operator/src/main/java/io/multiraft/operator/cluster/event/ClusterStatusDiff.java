@@ -87,7 +87,8 @@ final class ClusterStatusDiff {
     turned(STALLED, Condition.Status.True).ifPresent(now::add);
     changed(UP_TO_DATE).filter(one -> HELD_BACK.contains(one.reason())).ifPresent(now::add);
     changed(HEALTHY).filter(one -> one.status() == Condition.Status.False).ifPresent(now::add);
-    if (Conditions.isTrue(before.conditions(), AVAILABLE)) {
+    // New nodes may outnumber those that run.
+    if (Conditions.isTrue(before.conditions(), AVAILABLE) && wanted(after) <= wanted(before)) {
       turned(AVAILABLE, Condition.Status.False).ifPresent(now::add);
     }
     if (Conditions.isTrue(before.conditions(), READY) && !isOnPurpose()) {

@@ -84,6 +84,18 @@ class ClusterEventsTest {
   }
 
   @Test
+  void newNodesThatOutnumberTheOthersAreNoWarning() {
+    String most = "Available, 'True', MajorityReady, 'Most are ready.'";
+    String few = "Available, 'False', MajorityNotReady, 'Few are ready.'";
+    status("ready: 1/1", READY, most);
+    assertThat(status("ready: 1/3", AWAY, few))
+        .containsExactly("AddingNodes: Adding nodes: demo-1, demo-2.");
+    status("ready: 2/3", AWAY, most);
+    assertThat(status("ready: 1/3", AWAY, few))
+        .containsExactly("! MajorityNotReady: Few are ready.");
+  }
+
+  @Test
   void aNodeThatGoesByItselfIsAWarningAndOneThatIsReplacedIsNot() {
     status("ready: 3/3", READY, CURRENT, WELL);
     assertThat(status("ready: 2/3", AWAY, CURRENT, WELL))
