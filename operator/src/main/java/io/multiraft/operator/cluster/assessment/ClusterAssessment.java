@@ -29,11 +29,6 @@ public final class ClusterAssessment {
   /** Each has a sentence of its own. */
   private static final int MOST_TROUBLES = 3;
 
-  /** The conditions, if every pod that is missing counts as refused. */
-  public static List<Finding> of(ObservedCluster observed, Optional<Finding> rollout) {
-    return of(observed, rollout, observed.refusedPodNames());
-  }
-
   /**
    * The conditions.
    *

@@ -1,8 +1,5 @@
 package io.multiraft.operator.group.membership;
 
-import static io.multiraft.operator.status.ConditionType.HEALTHY;
-import static io.multiraft.operator.status.ConditionType.RECONCILING;
-import static io.multiraft.operator.status.ConditionType.STALLED;
 import static io.multiraft.operator.status.ConditionType.UP_TO_DATE;
 
 import io.multiraft.crds.RaftCluster;
@@ -12,7 +9,6 @@ import io.multiraft.operator.cluster.model.LeavingNodes;
 import io.multiraft.operator.cluster.model.Topology;
 import io.multiraft.operator.group.membership.MemberMovePlanner.Move;
 import io.multiraft.operator.group.membership.MembershipPlanner.Health;
-import io.multiraft.operator.group.membership.MembershipPlanner.Seat;
 import io.multiraft.operator.group.membership.MembershipPlanner.Situation;
 import io.multiraft.operator.group.membership.MembershipPlanner.Step;
 import io.multiraft.operator.group.model.GroupMembers;
@@ -22,7 +18,6 @@ import io.multiraft.operator.group.model.ObservedReplica;
 import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.group.placement.Placement;
 import io.multiraft.operator.group.placement.ReplicaCounts;
-import io.multiraft.operator.group.placement.TopologyKeys;
 import io.multiraft.operator.kubernetes.Names;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeObserver;
@@ -42,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -173,29 +169,23 @@ public final class MembershipStep {
     if (!mayProceed(step, key, leader.uid())) {
       moves.enqueue(key, name);
       return new Outcome(
-          changing("waiting for the moves of other groups"), Optional.of(WaitQueue.RECHECK_AFTER));
+          MembershipFindings.changing("waiting for the moves of other groups"),
+          Optional.of(WaitQueue.RECHECK_AFTER));
     }
     moves.cancel(key, name);
     if (step instanceof Step.NoSpare noSpare && noSpare.goneNodeIds().isEmpty()) {
       Map<String, Duration> hosts = possibleHosts(key, cluster, leader, views, refused);
       if (hosts.size() >= who.voters() + who.learners()) {
         return new Outcome(
-            changing("waiting for a node that can take a new member"),
+            MembershipFindings.changing("waiting for a node that can take a new member"),
             Optional.of(untilReplacement(hosts, replaceAfter)));
       }
     }
     Optional<Duration> again = commands.start(step, key, leader, views);
     boolean someoneAway = now.seats().stream().anyMatch(seat -> seat.health() == Health.AWAY);
-    List<Finding> findings = new ArrayList<>(findings(step, key, now));
+    List<Finding> findings = new ArrayList<>(MembershipFindings.of(step, who, now));
     if (step instanceof Step.Join join) {
       drainedFinding(key, cluster, Names.podName(key, join.nodeId())).ifPresent(findings::add);
-    }
-    List<String> ignored = ignoredKeys(who.topologyKeys(), now);
-    if (findings.isEmpty() && !ignored.isEmpty()) {
-      findings = List.of(Finding.no(UP_TO_DATE, Reason.ZONES_IGNORED, String.join(", ", ignored)));
-    }
-    if (findings.isEmpty()) {
-      findings = declaredLost(who, key, now);
     }
     return new Outcome(
         findings,
@@ -216,13 +206,11 @@ public final class MembershipStep {
     ObservedReplica.of(views, leader.groupId()).stream()
         .filter(seen -> seen.group().isPresent() && seen.group(leader.uid()).isEmpty())
         .forEach(seen -> unfit.add(seen.podName()));
-    Map<String, Duration> hosts = new HashMap<>();
-    for (int nodeId = 1; nodeId <= cluster.getSpec().replicas(); nodeId++) {
-      String pod = Names.podName(key, nodeId);
-      if (!unfit.contains(pod) && !commands.refusals().isFinal(leader.uid(), pod)) {
-        hosts.put(pod, unreachableTimes.unreachableFor(key, pod, views, nanoClock.getAsLong()));
-      }
-    }
+    Stream<String> pods =
+        IntStream.rangeClosed(1, cluster.getSpec().replicas())
+            .mapToObj(nodeId -> Names.podName(key, nodeId))
+            .filter(pod -> !unfit.contains(pod) && !commands.refusals().isFinal(leader.uid(), pod));
+    Map<String, Duration> hosts = new HashMap<>(away(key, pods, views));
     hosts.values().removeIf(away -> away.toSeconds() >= cluster.getSpec().replaceAfterSeconds());
     return hosts;
   }
@@ -287,28 +275,6 @@ public final class MembershipStep {
     return Outcome.NOTHING;
   }
 
-  /** A declaration that was not needed would take effect when these members are next away. */
-  private static List<Finding> declaredLost(DesiredMembership who, ClusterKey key, Situation now) {
-    return now.seats().stream()
-        .filter(seat -> seat.health() == Health.HERE && who.lost().own().contains(seat.serverId()))
-        .limit(1)
-        .map(
-            seat ->
-                Finding.no(
-                    UP_TO_DATE,
-                    Reason.LOST_MEMBER_RUNS,
-                    seat.serverId(),
-                    Names.podName(key, seat.nodeId())))
-        .toList();
-  }
-
-  /** Labels that are asked for and not known of a single member. */
-  private static List<String> ignoredKeys(TopologyKeys keys, Situation now) {
-    return keys.areAskedFor()
-        ? keys.unknownAt(now.seats().stream().map(Seat::location).toList())
-        : List.of();
-  }
-
   private static boolean isChange(Step step) {
     return !(step instanceof Step.Done
         || step instanceof Step.Wait
@@ -341,14 +307,17 @@ public final class MembershipStep {
   /** For how long each of these members' nodes has been out of reach, or refused by others. */
   private Map<String, Duration> away(
       ClusterKey key, List<Placement.Member> members, List<NodeView> views) {
+    return away(key, members.stream().map(member -> Names.podName(key, member.nodeId())), views);
+  }
+
+  private Map<String, Duration> away(ClusterKey key, Stream<String> pods, List<NodeView> views) {
     if (!observer.follows(key)) {
       return Map.of(); // else the times would outlive a deleted cluster, and count for the next
     }
     long nowNanos = nanoClock.getAsLong();
     Set<String> refused = NodeView.refused(views);
     Map<String, Duration> away = new HashMap<>();
-    for (Placement.Member member : members) {
-      String pod = Names.podName(key, member.nodeId());
+    for (String pod : pods.toList()) {
       away.put(
           pod,
           refused.contains(pod)
@@ -366,58 +335,6 @@ public final class MembershipStep {
   /** Whether the operator neither empties the pod's node nor is about to restart it. */
   private static boolean stays(RaftCluster cluster, String pod) {
     return LeavingNodes.mayTake(cluster, pod) && !LeavingNodes.isDisrupted(cluster, pod);
-  }
-
-  private static List<Finding> findings(Step step, ClusterKey key, Situation now) {
-    if (step instanceof Step.NoSpare noSpare) {
-      return noSpare(noSpare, key, now);
-    }
-    String words = step.describe(nodeId -> Names.podName(key, nodeId));
-    if (words.isEmpty()) {
-      return List.of();
-    }
-    String gone =
-        pods(now.seats().stream().filter(seat -> !seat.isUsable()).map(Seat::nodeId), key);
-    List<Finding> findings = new ArrayList<>();
-    if (!gone.isEmpty()) {
-      findings.add(Finding.no(HEALTHY, Reason.REPLACING_MEMBER, gone, words));
-    }
-    findings.addAll(changing(words));
-    return findings;
-  }
-
-  private static List<Finding> changing(String words) {
-    return List.of(
-        Finding.no(UP_TO_DATE, Reason.CHANGING_MEMBERS, words),
-        Finding.yes(RECONCILING, Reason.CHANGING_MEMBERS, words));
-  }
-
-  /** Without a node for one more member: somebody has to add one. */
-  private static List<Finding> noSpare(Step.NoSpare step, ClusterKey key, Situation now) {
-    String gone = pods(step.goneNodeIds().stream(), key);
-    String leaving = pods(step.leavingNodeIds().stream(), key);
-    Finding why;
-    if (!gone.isEmpty()) {
-      why = Finding.no(HEALTHY, Reason.NO_SPARE_NODE, gone, key.name());
-    } else if (!leaving.isEmpty()) {
-      why = Finding.no(UP_TO_DATE, Reason.NODE_LEAVING, leaving);
-    } else {
-      why =
-          Finding.no(
-              UP_TO_DATE,
-              Reason.TOO_FEW_NODES,
-              now.wantedVoters(),
-              now.wantedLearners(),
-              now.seats().size());
-    }
-    return List.of(why, new Finding(STALLED, true, why.reason(), why.message()));
-  }
-
-  private static String pods(Stream<Integer> nodeIds, ClusterKey key) {
-    return nodeIds
-        .map(nodeId -> Names.podName(key, nodeId))
-        .sorted()
-        .collect(Collectors.joining(", "));
   }
 
   /**

@@ -56,7 +56,8 @@ class ClusterAssessmentTest {
 
   private static Optional<Finding> find(
       ConditionType type, StatefulSet set, List<NodeView> views, List<Pod> pods) {
-    return ClusterAssessment.of(observed(NOW, set, views, pods), Optional.empty()).stream()
+    ObservedCluster observed = observed(NOW, set, views, pods);
+    return ClusterAssessment.of(observed, Optional.empty(), observed.refusedPodNames()).stream()
         .filter(one -> one.type() == type)
         .findFirst();
   }
