@@ -89,8 +89,8 @@ final class Mutations {
           new Mutation(
               "a state on disk is not synced before the log is shortened",
               "group/apply/DiskState",
-              "      machine.sync();\n      directory.record(new Position(index, commandIndex));",
-              "      directory.record(new Position(index, commandIndex));",
+              "      machine.sync();\n      record(new Position(index, commandIndex));",
+              "      record(new Position(index, commandIndex));",
               StatesOnDisk.class),
           new Mutation(
               "a state on disk gets ahead of the log on disk",

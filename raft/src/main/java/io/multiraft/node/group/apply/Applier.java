@@ -257,6 +257,8 @@ public final class Applier {
       resume(recovery.onDisk().get());
     } else if (snapshotCallback != null) {
       takeSnapshot(snapshotCallback);
+    } else if (isOnDisk && current.disk().orElseThrow().needsSync()) {
+      syncAfterRestore(current.disk().orElseThrow());
     } else if (applied.index() < commitIndex) {
       if (applied.index() + 1 < log.firstIndex()) {
         restore(); // the next entries were compacted
@@ -289,9 +291,10 @@ public final class Applier {
 
   private void open(DiskState disk) {
     attemptingIndex = 1;
+    boolean canRebuild = saved.newest().isPresent();
     run(
         disk.afterPredecessor(pools.stateLifecycle()),
-        disk::open,
+        () -> disk.open(canRebuild),
         index -> {
           if (!recovery.opened(index)) {
             LOG.info("{}: the log does not continue the state on disk at index {}", name, index);
@@ -313,6 +316,18 @@ public final class Applier {
     current.reached(point.index());
     hash.restart(point.index());
     outcome.restored(point);
+  }
+
+  private void syncAfterRestore(DiskState disk) {
+    long index = applied.index();
+    applyingSinceNanos = pools.nanoTime().getAsLong();
+    run(
+        pools.stateSyncs(),
+        () -> {
+          disk.sync(index);
+          return null;
+        },
+        nothing -> {});
   }
 
   private void takeSnapshot(SnapshotCallback taker) {

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 
 /**
  * The state on disk of one {@link OnDiskStateMachine}, from opening to closing it. Used by one
- * thread at a time; only the first two methods may be called on an event loop.
+ * thread at a time; only the first three methods may be called on an event loop.
  */
 final class DiskState {
   /** A sync failed. The operating system may have dropped data that it will not report again. */
@@ -25,6 +25,7 @@ final class DiskState {
 
   private final OnDiskStateMachine machine;
   private final StateDirectory directory;
+  private Position recorded = Position.BEGINNING;
   private long commandIndex;
   private boolean used;
   private boolean acquired;
@@ -38,6 +39,14 @@ final class DiskState {
   /** Whether {@link #open} or {@link #restore} was called, which is possible only once. */
   boolean isUsed() {
     return used;
+  }
+
+  /**
+   * Whether the first commands after a restore are not recorded yet. Until they are, {@link #open}
+   * cannot tell the restored state from a lost one, because it need not have an index.
+   */
+  boolean needsSync() {
+    return recorded.commandIndex() == 0 && recorded.index() > 0 && commandIndex > recorded.index();
   }
 
   /** Runs the first task of this state machine once the previous one is closed. */
@@ -56,26 +65,31 @@ final class DiskState {
   /**
    * Opens the present state, or an empty one.
    *
+   * @param canRebuild whether a snapshot or the whole log can replace a state whose files are gone
    * @return the index up to which it has all entries
    * @throws IOException if the state machine has lost commands that it had synced
    */
-  long open() throws IOException {
-    Optional<Position> recorded = directory.position();
-    if (recorded.isEmpty()) {
+  long open(boolean canRebuild) throws IOException {
+    Optional<Position> found = directory.position();
+    if (found.isEmpty()) {
       create();
-      directory.record(Position.BEGINNING);
+      record(Position.BEGINNING);
       return 0;
     }
-    Position position = recorded.get();
+    recorded = found.get();
+    boolean emptied = recorded.index() > 0 && directory.isDataEmpty();
     long index = machine.open(directory.data());
     opened = true;
-    if (index < position.commandIndex()) {
+    if (emptied && index == 0 && canRebuild) {
+      record(Position.BEGINNING);
+    }
+    if (index < recorded.commandIndex()) {
       throw new IOException(
           "the state on disk ends at index %d, but was synced up to %d"
-              .formatted(index, position.commandIndex()));
+              .formatted(index, recorded.commandIndex()));
     }
     commandIndex = index;
-    return Math.max(index, position.index()); // entries without a command do not reach it
+    return Math.max(index, recorded.index()); // entries without a command do not reach it
   }
 
   /** Replaces the state by the one at this position. */
@@ -85,7 +99,12 @@ final class DiskState {
       saved.restore(point, machine);
       machine.sync();
     }
-    directory.record(new Position(point.index(), 0));
+    record(new Position(point.index(), 0));
+  }
+
+  private void record(Position position) throws IOException {
+    directory.record(position);
+    recorded = position;
   }
 
   private void create() throws IOException {
@@ -107,7 +126,7 @@ final class DiskState {
   void sync(long index) throws SyncFailedException {
     try {
       machine.sync();
-      directory.record(new Position(index, commandIndex));
+      record(new Position(index, commandIndex));
     } catch (IOException | RuntimeException e) { // many databases throw only unchecked ones
       throw new SyncFailedException(e);
     }

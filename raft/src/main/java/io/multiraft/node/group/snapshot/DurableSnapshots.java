@@ -187,7 +187,7 @@ public final class DurableSnapshots implements StateSource {
 
   /**
    * Finds an older readable snapshot. Reads a few bytes on the event loop, but only if the newest
-   * state is damaged or lost.
+   * state is damaged or has no file.
    */
   private Optional<SnapshotMeta> older() {
     for (StoredSnapshot stored : store.all(groupId)) {

@@ -90,6 +90,11 @@ public final class StateDirectory {
     return directory.resolve(DATA);
   }
 
+  /** Whether the state machine's own directory, which must exist, has no files. */
+  public boolean isDataEmpty() throws IOException {
+    return files.list(data()).isEmpty();
+  }
+
   /**
    * Reads how far the state goes; empty if there is none, or only a part of one that a crash has
    * left.

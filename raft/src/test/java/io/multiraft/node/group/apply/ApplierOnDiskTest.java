@@ -42,6 +42,7 @@ class ApplierOnDiskTest {
   private long storedIndex;
   private boolean throwsAfterStoring;
   private Exception syncFailure;
+  private boolean hasSnapshot;
   private boolean hasDamagedSnapshot;
   private final Applier applier;
 
@@ -117,6 +118,28 @@ class ApplierOnDiskTest {
 
     assertThat(stored).hasToString("abc");
     assertThat(events).endsWith("open 0", "restored 0", "applied 3");
+  }
+
+  @Test
+  void restoresAgainIfFilesOfRestoredStateAreGone() {
+    hasSnapshot = true;
+    commit(applier, "a", "b");
+    applier.stop();
+    stored.setLength(0);
+
+    commit(applier(), "c");
+
+    assertThat(stored).hasToString("abc");
+  }
+
+  /** Without it, a state that has lost everything looks like one that was just restored. */
+  @Test
+  void recordsFirstCommandAfterRestore() throws IOException {
+    hasSnapshot = true;
+    commit(applier, "a", "b");
+    commit(applier, "c");
+    commit(applier, "d");
+    assertThat(directory.position()).contains(new StateDirectory.Position(3, 3));
   }
 
   @Test
@@ -244,11 +267,16 @@ class ApplierOnDiskTest {
 
     @Override
     public Optional<AppliedPosition> newest() {
-      return Optional.of(hasDamagedSnapshot ? new AppliedPosition(2, 1, CONFIG) : beginning());
+      return Optional.of(
+          hasSnapshot || hasDamagedSnapshot ? new AppliedPosition(2, 1, CONFIG) : beginning());
     }
 
     @Override
     public void restore(AppliedPosition point, StateMachine machine) throws IOException {
+      if (hasSnapshot) {
+        stored.append("ab");
+        return;
+      }
       assertThat(hasDamagedSnapshot).as("it is tried once").isTrue();
       hasDamagedSnapshot = false;
       throw new UnreadableSnapshotException(new IOException("damaged"));
@@ -256,7 +284,8 @@ class ApplierOnDiskTest {
 
     @Override
     public Optional<AppliedPosition> resumeAt(long index) {
-      return Optional.of(new AppliedPosition(index, 1, CONFIG));
+      return Optional.of(new AppliedPosition(index, 1, CONFIG))
+          .filter(at -> !hasSnapshot || index >= 2);
     }
 
     @Override

@@ -60,25 +60,26 @@ class DiskStateTest {
 
   @Test
   void continuesAfterLastEntryThatIsNoCommand() throws IOException {
-    assertThat(state.open()).isZero();
+    assertThat(state.open(false)).isZero();
     apply(1);
     apply(2);
     state.sync(5);
     files = files.afterPowerCut(new SplittableRandom(1));
     start();
-    assertThat(state.open()).isEqualTo(5);
+    assertThat(state.open(false)).isEqualTo(5);
     assertThat(machine.numbers).containsExactly(1L, 2L);
   }
 
   @Test
   void noticesLossOfSyncedCommands() throws IOException {
-    state.open();
+    state.open(false);
     apply(1);
     state.sync(1);
     files = files.afterKill();
     files.setBytes(store.stateDirectory(7).data().resolve(Numbers.FILE), new byte[0]);
     start();
-    assertThatThrownBy(state::open).hasMessageContaining("ends at index 0, but was synced up to 1");
+    assertThatThrownBy(() -> state.open(true))
+        .hasMessageContaining("ends at index 0, but was synced up to 1");
   }
 
   /** The group was removed before (found by simulation, seed 2390). */
@@ -93,7 +94,7 @@ class DiskStateTest {
     List<String> done = new ArrayList<>();
     DiskState first = state;
     first.afterPredecessor(Runnable::run).execute(() -> done.add("first"));
-    first.open();
+    first.open(false);
     next();
     state.afterPredecessor(Runnable::run).execute(() -> done.add("second"));
     assertThat(done).containsExactly("first");
@@ -106,7 +107,7 @@ class DiskStateTest {
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void losesNothingSyncedWhenPowerIsLost(long seed) throws IOException {
     SplittableRandom random = new SplittableRandom(seed);
-    long last = state.open();
+    long last = state.open(false);
     long synced = 0;
     long restored = 0;
     int cuts = 0;
@@ -135,7 +136,7 @@ class DiskStateTest {
         cuts++;
         files = files.afterPowerCut(random);
         start();
-        last = state.open();
+        last = state.open(false);
         boolean isVoid = last == 0 && restores; // the snapshot is there to begin again
         assertThat(last).isLessThanOrEqualTo(attempted);
         assertThat(isVoid || last >= synced).as("%s of %s", last, synced).isTrue();
