@@ -294,7 +294,7 @@ public final class Applier {
     boolean canRebuild = saved.newest().isPresent();
     run(
         disk.afterPredecessor(pools.stateLifecycle()),
-        () -> disk.open(canRebuild),
+        () -> stopped ? 0 : disk.open(canRebuild),
         index -> {
           if (!recovery.opened(index)) {
             LOG.info("{}: the log does not continue the state on disk at index {}", name, index);
@@ -478,6 +478,10 @@ public final class Applier {
           } catch (Throwable t) {
             thrown = FatalErrors.rethrowIfFatal(t);
           }
+          if (stopped && isOnDisk) { // the loop may have ended, and the files must not stay locked
+            close(result);
+            return;
+          }
           T known = result;
           Throwable cause = thrown;
           loop.accept(() -> finished(known, cause, done));
@@ -488,10 +492,7 @@ public final class Applier {
     busy = false;
     applyingSinceNanos = 0;
     if (stopped) {
-      if (result instanceof StateMachine.Snapshot snapshot) {
-        snapshot.close();
-      }
-      current.close();
+      close(result);
     } else if (thrown instanceof DiskState.SyncFailedException) {
       fail(thrown.getMessage(), thrown.getCause()); // what a later sync reports is not reliable
     } else if (thrown instanceof StateSource.UnreadableSnapshotException) {
@@ -504,6 +505,18 @@ public final class Applier {
       done.accept(result);
       next();
     }
+  }
+
+  /** Closes the state machine after its last task, and the snapshot that this may have taken. */
+  private void close(Object result) {
+    try {
+      if (result instanceof StateMachine.Snapshot snapshot) {
+        snapshot.close();
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("Failed to close a snapshot of {}", name, e);
+    }
+    current.close();
   }
 
   private void fail(String why, Throwable cause) {

@@ -73,7 +73,7 @@ final class CurrentStateMachine {
     create();
   }
 
-  /** Closes the state machine after its last reader. */
+  /** Closes the state machine after its last reader. Also on the worker of its last task. */
   void close() {
     ref.release();
   }

@@ -109,6 +109,10 @@ final class WorkerPool implements Executor, AutoCloseable {
     return !closed || !tasks.remove(task);
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   /** Replaces stuck workers; called periodically. */
   synchronized void replaceStuck(long nowNanos) {
     if (closed) {

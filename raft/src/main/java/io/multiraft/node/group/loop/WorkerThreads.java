@@ -27,6 +27,7 @@ public final class WorkerThreads implements Workers {
 
   private static final Duration RESERVED_TASKS_WAIT = Duration.ofSeconds(1);
   private static final int LOG_READ_THREADS = 2;
+  private static final Executor CALLER = Runnable::run;
 
   private final List<WorkerPool> pools = new ArrayList<>();
   private final WorkerPool apply;
@@ -66,7 +67,9 @@ public final class WorkerThreads implements Workers {
     this.restores = pool("restore", 0, factories).growingTo(longTaskThreads);
     // most nodes have no state machine on disk
     this.stateSyncs = pool("state-sync", 0, factories).growingTo(STATE_THREADS);
-    this.stateLifecycle = pool("state-lifecycle", 0, factories).growingTo(STATE_THREADS);
+    WorkerPool lifecycle = pool("state-lifecycle", 0, factories);
+    Executor growing = lifecycle.growingTo(STATE_THREADS);
+    this.stateLifecycle = task -> (lifecycle.isClosed() ? CALLER : growing).execute(task);
     this.logReads = pool("log-reader", LOG_READ_THREADS, factories);
   }
 

@@ -34,7 +34,10 @@ public interface Workers extends AutoCloseable {
   /** Syncs state machines on disk. Their groups apply nothing meanwhile. */
   Executor stateSyncs();
 
-  /** Opens and closes state machines on disk, of which thousands may come at once. */
+  /**
+   * Opens and closes state machines on disk, of which thousands may come at once. After {@link
+   * #close}, tasks run on the calling thread, so that one that returns late is still closed.
+   */
   Executor stateLifecycle();
 
   /** Reads entries from disk for followers and for tails that are rewritten. */

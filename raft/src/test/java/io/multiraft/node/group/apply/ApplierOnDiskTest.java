@@ -42,6 +42,7 @@ class ApplierOnDiskTest {
   private long storedIndex;
   private boolean throwsAfterStoring;
   private Exception syncFailure;
+  private boolean hasLoopEnded;
   private boolean hasSnapshot;
   private boolean hasDamagedSnapshot;
   private final Applier applier;
@@ -70,7 +71,11 @@ class ApplierOnDiskTest {
             tasks::add,
             () -> tasks::add,
             System::nanoTime),
-        tasks::add,
+        action -> {
+          if (!hasLoopEnded) {
+            tasks.add(action);
+          }
+        },
         new Outcome());
   }
 
@@ -174,6 +179,17 @@ class ApplierOnDiskTest {
     settle();
     assertThat(events).endsWith("applied 1");
     lifecycleTasks.remove().run();
+    assertThat(events).endsWith("close");
+  }
+
+  /** The next node in the process could not open its files. */
+  @Test
+  void isClosedIfItsTaskReturnsAfterNodeHasClosed() {
+    commit(applier, "a");
+    applier.sync(new Ignored());
+    applier.stop();
+    hasLoopEnded = true;
+    settle();
     assertThat(events).endsWith("close");
   }
 

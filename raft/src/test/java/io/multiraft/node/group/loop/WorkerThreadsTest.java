@@ -77,6 +77,13 @@ class WorkerThreadsTest {
   }
 
   @Test
+  void closesStatesOnDiskAfterClose() {
+    workers.close();
+    workers.stateLifecycle().execute(other::countDown);
+    assertThat(other.getCount()).isZero();
+  }
+
+  @Test
   void threadsForSyncsStartAsNeededAndEndAtClose() throws Exception {
     threads.clear();
     block(workers.stateSyncs(), 2);
