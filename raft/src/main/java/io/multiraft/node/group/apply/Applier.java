@@ -248,7 +248,8 @@ public final class Applier {
       return;
     }
     if (recovery.isImpossible()) {
-      fail("no readable snapshot, and the log does not start at index 1", null);
+      String noState = isOnDisk ? "no usable state on disk, " : "";
+      fail(noState + "no readable snapshot, and the log does not start at index 1", null);
     } else if (recovery.snapshot().isPresent()) {
       restore(recovery.snapshot().get());
     } else if (recovery.mustOpen()) {
