@@ -54,4 +54,6 @@ jobs:
           GH_TOKEN: ${{ github.token }}
         run: |
           awk -v version="## $VERSION" '/^## /{ on = $0 == version; next } on' CHANGELOG.md >notes.md
-          find out -maxdepth 1 -type f -exec gh release create "$GITHUB_REF_NAME" --notes-file notes.md {} +
+          flags=(--notes-file notes.md)
+          if [[ $VERSION == *-* ]]; then flags+=(--prerelease --latest=false); fi
+          find out -maxdepth 1 -type f -exec gh release create "$GITHUB_REF_NAME" "${flags[@]}" {} +
