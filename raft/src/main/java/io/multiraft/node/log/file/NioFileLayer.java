@@ -183,8 +183,12 @@ public final class NioFileLayer implements FileLayer {
     @Override
     public void write(ByteBuffer from, long position) throws IOException {
       long at = position;
-      while (from.hasRemaining()) {
-        at += channel.write(from, at);
+      try {
+        while (from.hasRemaining()) {
+          at += channel.write(from, at);
+        }
+      } catch (IOException e) {
+        throw withPath("write", e);
       }
     }
 
@@ -195,7 +199,18 @@ public final class NioFileLayer implements FileLayer {
 
     @Override
     public void sync() throws IOException {
-      channel.force(false);
+      try {
+        channel.force(false);
+      } catch (IOException e) {
+        throw withPath("sync", e);
+      }
+    }
+
+    /** The JDK says no more than "No space left on device". */
+    private IOException withPath(String action, IOException e) {
+      return e instanceof ClosedChannelException
+          ? e
+          : new IOException("cannot %s %s: %s".formatted(action, path, e.getMessage()), e);
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +68,16 @@ class NioFileLayerTest {
     try (FileLayer.OpenFile notAFile = new NioFileLayer().openForRead(directory)) {
       assertThatThrownBy(() -> notAFile.read(ByteBuffer.allocate(1), 7))
           .hasMessageStartingWith("cannot read " + directory + " at offset 7: ");
+    }
+  }
+
+  @Test
+  void failedWriteNamesTheFile() throws IOException {
+    Path path = directory.resolve("file");
+    try (FileLayer.OpenFile file = new NioFileLayer().create(path)) {
+      assertThatIOException()
+          .isThrownBy(() -> file.write(ByteBuffer.allocate(2), Long.MAX_VALUE))
+          .withMessageStartingWith("cannot write " + path + ": ");
     }
   }
 }
