@@ -212,6 +212,9 @@ public final class RaftLauncher implements AutoCloseable {
       GroupOptions options) {
     Objects.requireNonNull(stateMachines, "stateMachines");
     Objects.requireNonNull(options, "options");
+    if (ended.isPresent()) {
+      return CompletableFuture.failedFuture(ended.get());
+    }
     Addition addition = new Addition(new CompletableFuture<>(), new CompletableFuture<>());
     if (additions.putIfAbsent(groupId, addition) != null) {
       return runsAlready(groupId);

@@ -193,6 +193,15 @@ class RaftNodeTest {
   }
 
   @Test
+  void addGroupAfterCloseFailsEvenIfTheGroupExists() throws Exception {
+    start(1);
+    addGroup(1);
+    nodes.get(0).close();
+    assertStopped(nodes.get(0).addGroup(1, SUMS, members));
+    assertStopped(nodes.get(0).addGroup(2, SUMS, members));
+  }
+
+  @Test
   void setMembersAfterCloseFails() throws Exception {
     start(1);
     GroupMember leader = leader(addGroup(1));
