@@ -22,7 +22,8 @@ public final class MembershipException extends RuntimeException {
 
   private static String sentence(MembershipResult why) {
     if (why instanceof MembershipResult.StaleIndex stale) {
-      return "the current configuration has index " + stale.configIndex();
+      return "the current configuration has index %d, after another change or an election; check the members and try again"
+          .formatted(stale.configIndex());
     } else if (why instanceof MembershipResult.ChangeOpen open) {
       return "the change at index " + open.configIndex() + " is not committed yet";
     } else if (why instanceof MembershipResult.NotReady) {

@@ -48,6 +48,10 @@ final class MembershipUpdate {
   private final CompletableFuture<Void> result = new CompletableFuture<>();
   private List<ServerConfig> target = List.of();
   private long configurationIndex = UNKNOWN;
+
+  /** Those of the configuration at {@link #configurationIndex}; empty until a status shows them. */
+  private List<ServerConfig> lastMembers = List.of();
+
   private long stepStartNanos = System.nanoTime();
 
   /**
@@ -99,7 +103,10 @@ final class MembershipUpdate {
       return;
     }
     long current = status.configurationIndex();
-    if (configurationIndex != UNKNOWN && configurationIndex != current) {
+    if (configurationIndex == current) {
+      lastMembers = status.members();
+    } else if (configurationIndex != UNKNOWN && !lastMembers.equals(status.members())) {
+      // The index alone does not tell: each election appends the same members again.
       fail(new MembershipException(new MembershipResult.StaleIndex(current)));
       return;
     }
@@ -142,6 +149,7 @@ final class MembershipUpdate {
             index -> {
               LOG.info("{}: {} committed at index {}", server, change, index);
               configurationIndex = index;
+              lastMembers = List.of();
               stepStartNanos = System.nanoTime();
               boolean removedItself =
                   change instanceof MembershipChange.Remove
@@ -170,7 +178,7 @@ final class MembershipUpdate {
             || why instanceof MembershipResult.NotReady
             || why instanceof MembershipResult.ChangeOpen
             || why instanceof MembershipResult.WouldLoseQuorum
-            || (why instanceof MembershipResult.StaleIndex && configurationIndex == UNKNOWN);
+            || why instanceof MembershipResult.StaleIndex;
     long patience = why instanceof MembershipResult.NotCaughtUp ? CATCH_UP_NANOS : STEP_NANOS;
     if (mayPass && System.nanoTime() - stepStartNanos < patience) {
       later(this::next);

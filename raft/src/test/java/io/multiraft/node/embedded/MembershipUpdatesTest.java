@@ -122,6 +122,16 @@ class MembershipUpdatesTest {
   }
 
   @Test
+  void continuesAfterItsLeaderIsElectedAgain() throws Exception {
+    leader.caughtUp = false;
+    CompletableFuture<Void> update = updates.start(leader, members(1, 2, 3, 4));
+    leader.winElection();
+    leader.caughtUp = true;
+    await(update);
+    assertThat(leader.servers.get(4).isVoter()).isTrue();
+  }
+
+  @Test
   void laterCallForOtherMembersReplacesEarlierOne() throws Exception {
     leader.caughtUp = false;
     CompletableFuture<Void> first = updates.start(leader, members(1, 2, 3, 4));
@@ -199,6 +209,11 @@ class MembershipUpdatesTest {
 
     /** A change in the log that holds up others until {@link #commit}. */
     private MembershipChange uncommitted;
+
+    /** A term begins with an entry that repeats the configuration. */
+    synchronized void winElection() {
+      index++;
+    }
 
     synchronized void commit() {
       MembershipChange change = uncommitted;
