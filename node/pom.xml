@@ -350,7 +350,7 @@
                     <!-- see release/train -->
                     <from>${aot.directory}</from>
                     <into>/usr/lib/multiraft</into>
-                    <includes>java.aot</includes>
+                    <includes>java.aot,java.aot.processor</includes>
                   </path>
                 </paths>
                 <permissions>

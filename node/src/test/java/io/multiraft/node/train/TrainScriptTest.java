@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What {@code bin/multiraft-node} of a release does with the AOT cache. */
+/** What {@code bin/multiraft-node} of a release, and that of the image, do with the AOT cache. */
 @Timeout(60)
 class TrainScriptTest {
 
@@ -49,6 +49,25 @@ class TrainScriptTest {
         new ProcessBuilder("sh", release + "/bin/multiraft-node", "train", option);
     builder.environment().put("JAVA_HOME", release.toString());
     return builder.start();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"x86_64, true", "aarch64, false"})
+  void imageUsesCacheOnlyOnItsProcessor(String processor, boolean used) throws Exception {
+    Path script = release.resolve("bin/in-image");
+    Files.copy(Path.of("src/main/jib/usr/bin/multiraft-node"), script);
+    Path lib = Files.createDirectory(release.resolve("lib/multiraft"));
+    Files.writeString(lib.resolve("java.aot"), "cache");
+    Files.writeString(lib.resolve("java.aot.processor"), "x86_64\n");
+    Files.writeString(release.resolve("bin/java"), "#!/bin/sh\necho \"$@\"\n");
+    Path uname = Files.writeString(release.resolve("bin/uname"), "#!/bin/sh\necho " + processor);
+    assertThat(uname.toFile().setExecutable(true)).isTrue();
+    ProcessBuilder builder = new ProcessBuilder("sh", script.toString());
+    builder.environment().put("PATH", release.resolve("bin") + ":" + System.getenv("PATH"));
+
+    String options = builder.start().inputReader().readLine();
+
+    assertThat(options.contains("-XX:AOTCache=")).as(options).isEqualTo(used);
   }
 
   private void assertOnlyCacheIs(String content) {
