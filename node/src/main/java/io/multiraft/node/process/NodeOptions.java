@@ -10,6 +10,7 @@ import io.multiraft.node.process.OptionSet.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.LoggerFactory;
 
 /**
  * The options of a node. Its methods are for after parsing, and throw an {@link
@@ -166,6 +167,12 @@ final class NodeOptions {
         advertise.get() == null || advertise.get().isEmpty()
             ? null
             : address("--advertise", advertise.get());
+    if (data.get().toString().isEmpty()) {
+      LoggerFactory.getLogger(NodeOptions.class)
+          .warn(
+              "--data or MULTIRAFT_DATA is empty; using the working directory {}",
+              data.get().toAbsolutePath());
+    }
     NodeConfig.Builder builder =
         NodeConfig.builder(data.get(), id, address.toListen())
             .advertise((reached == null ? address.toAdvertise() : reached).toString())
