@@ -480,6 +480,7 @@ public final class Applier {
             thrown = FatalErrors.rethrowIfFatal(t);
           }
           if (stopped && isOnDisk) { // the loop may have ended, and the files must not stay locked
+            applyingSinceNanos = 0;
             close(result);
             return;
           }

@@ -191,6 +191,7 @@ class ApplierOnDiskTest {
     hasLoopEnded = true;
     settle();
     assertThat(events).endsWith("close");
+    assertThat(applier.applyingNanos()).as("or it counts as stuck, not as stopped").isZero();
   }
 
   /** The next one could be told that all is well although data was lost. */
