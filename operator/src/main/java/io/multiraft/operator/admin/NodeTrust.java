@@ -69,7 +69,7 @@ public final class NodeTrust extends X509ExtendedTrustManager {
   }
 
   /**
-   * Checks that nodes which trust these authorities let the holder of this certificate in.
+   * Checks that nodes which trust these authorities take this certificate as their own.
    *
    * @throws GeneralSecurityException with a sentence that says why not
    */
@@ -86,18 +86,15 @@ public final class NodeTrust extends X509ExtendedTrustManager {
           e);
     }
     try {
+      chains.checkServerTrusted(chain, "UNKNOWN");
       chains.checkClientTrusted(chain, "UNKNOWN");
     } catch (CertificateException e) {
       throw new CertificateException(
           "nodes that trust ca.crt refuse tls.crt: " + e.getMessage(), e);
     }
-    String roles = "multiraft://" + clusterName + "/";
-    Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
-    if (names == null
-        || names.stream()
-            .noneMatch(
-                name -> name.get(0).equals(URI_NAME) && ((String) name.get(1)).startsWith(roles))) {
-      throw new CertificateException("tls.crt lacks the URI name " + roles + "node");
+    NodeTrust trust = new NodeTrust(chains, clusterName);
+    if (!trust.isOfNode(chain[0])) {
+      throw new CertificateException("tls.crt lacks the URI name " + trust.nodeRole);
     }
   }
 
@@ -167,13 +164,17 @@ public final class NodeTrust extends X509ExtendedTrustManager {
   public void checkServerTrusted(X509Certificate[] chain, String authType)
       throws CertificateException {
     chains.checkServerTrusted(chain, authType);
-    Collection<List<?>> names = chain[0].getSubjectAlternativeNames();
-    if (names == null || names.stream().noneMatch(this::isNode)) {
+    if (!isOfNode(chain[0])) {
       throw new CertificateException(
           "the peer's certificate does not belong to a node of this cluster, which needs a URI"
               + " name that begins with "
               + nodeRole);
     }
+  }
+
+  private boolean isOfNode(X509Certificate certificate) throws CertificateException {
+    Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+    return names != null && names.stream().anyMatch(this::isNode);
   }
 
   private boolean isNode(List<?> name) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The nodes' Secret when it gets large, is refused, or was edited. */
 class NodeCertificatesTest {
   private static final ClusterKey DEMO = new ClusterKey("default", "demo");
+  private static final Purpose NODES = Purpose.nodes("demo.default", List.of("demo"), List.of());
 
   private static ClusterCertificates certificates(FakeApiServer api) {
     return new ClusterCertificates(
@@ -79,16 +80,17 @@ class NodeCertificatesTest {
   @Test
   void aKeyOfAnotherCertificateIsReportedInAUsersSecretAndReplacedInTheOperators()
       throws Exception {
+    Authority authority = Authority.create(Instant.now());
+    String other = authority.credential().keyPem();
+    assertThat(
+            problemWithGiven(
+                authority, authority.issue(NODES, Instant.now()).certificatePem(), other))
+        .contains("Cannot use Secret given for TLS: tls.key is not the certificate's key.");
+
     try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
       SecretStore secrets = new SecretStore(api.client());
       certificates(api).ensure(Settings.of("{}"));
-      String other = Authority.create(Instant.now()).credential().keyPem();
       secrets.put(secrets.read("default", "demo-admin").orElseThrow(), "tls.key", other);
-
-      assertThat(
-              certificates(api).ensure(Settings.of("tls: {mode: Secret, secretName: demo-admin}")))
-          .map(Finding::message)
-          .contains("Cannot use Secret demo-admin for TLS: tls.key is not the certificate's key.");
 
       assertThat(certificates(api).ensure(Settings.of("{}"))).isEmpty();
       assertThat(SecretStore.text(secrets.read("default", "demo-admin").orElseThrow(), "tls.key"))
@@ -96,18 +98,40 @@ class NodeCertificatesTest {
     }
   }
 
+  /** A certificate without a host is only for clients. */
   @ParameterizedTest
   @CsvSource({
-    "demo.default, false, 0, nodes that trust ca.crt refuse tls.crt",
-    "demo.default, true, 100, tls.crt is valid only from",
-    "demo.other, true, 0, tls.crt lacks the URI name multiraft://demo.default/node"
+    "demo.default/node, demo, false, 0, nodes that trust ca.crt refuse tls.crt",
+    "demo.default/node, , true, 0, nodes that trust ca.crt refuse tls.crt",
+    "demo.default/node, demo, true, 100, tls.crt is valid only from",
+    "demo.other/node, demo, true, 0, tls.crt lacks the URI name multiraft://demo.default/node",
+    "demo.default/admin, demo, true, 0, tls.crt lacks the URI name multiraft://demo.default/node"
   })
   void reportsAUsersCertificateThatNodesRefuse(
-      String cluster, boolean isTrusted, int daysOld, String why) throws Exception {
+      String role, String host, boolean isTrusted, int daysOld, String why) throws Exception {
     Instant issued = Instant.now().minus(Duration.ofDays(daysOld));
     Authority signer = Authority.create(issued);
     Authority trusted = isTrusted ? signer : Authority.create(issued);
-    Credential nodes = signer.issue(Purpose.nodes(cluster, List.of("demo"), List.of()), issued);
+    List<String> hosts = host == null ? List.of() : List.of(host);
+    Purpose purpose =
+        new Purpose("nodes", List.of("multiraft://" + role), hosts, List.of(), NODES.life());
+    Credential nodes = signer.issue(purpose, issued);
+
+    assertThat(problemWithGiven(trusted, nodes.certificatePem(), nodes.keyPem()))
+        .hasValueSatisfying(message -> assertThat(message).contains(why));
+  }
+
+  @Test
+  void takesACertificateWithAByteOrderMarkAndItsKey() throws Exception {
+    Authority authority = Authority.create(Instant.now());
+    Credential nodes = authority.issue(NODES, Instant.now());
+    String both = nodes.certificatePem() + nodes.keyPem();
+
+    assertThat(problemWithGiven(authority, "\uFEFF" + both, nodes.keyPem())).isEmpty();
+  }
+
+  private static Optional<String> problemWithGiven(
+      Authority trusted, String certificate, String key) throws Exception {
     try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
       new SecretStore(api.client())
           .create(
@@ -115,26 +139,11 @@ class NodeCertificatesTest {
               "kubernetes.io/tls",
               Map.of(
                   "ca.crt", trusted.credential().certificatePem(),
-                  "tls.crt", nodes.certificatePem(),
-                  "tls.key", nodes.keyPem()));
-
-      assertThat(certificates(api).ensure(Settings.of("tls: {mode: Secret, secretName: given}")))
-          .hasValueSatisfying(found -> assertThat(found.message()).contains(why));
-    }
-  }
-
-  @Test
-  void takesACertificateWithAByteOrderMarkAndItsKey() throws Exception {
-    try (FakeApiServer api = FakeApiServer.storing(new ConcurrentHashMap<>())) {
-      SecretStore secrets = new SecretStore(api.client());
-      certificates(api).ensure(Settings.of("{}"));
-      Secret admin = secrets.read("default", "demo-admin").orElseThrow();
-      String both = SecretStore.text(admin, "tls.crt") + SecretStore.text(admin, "tls.key");
-      secrets.put(admin, "tls.crt", "\uFEFF" + both);
-
-      assertThat(
-              certificates(api).ensure(Settings.of("tls: {mode: Secret, secretName: demo-admin}")))
-          .isEmpty();
+                  "tls.crt", certificate,
+                  "tls.key", key));
+      return certificates(api)
+          .ensure(Settings.of("tls: {mode: Secret, secretName: given}"))
+          .map(Finding::message);
     }
   }
 
