@@ -255,8 +255,9 @@ class OutgoingRaftConnectionTest {
           assertThat(readFrame(socket)).isEqualTo(PING_CODE);
           byte[] response = answer(Hello.of(2, peer.incarnation(), 1, FrameLimits.DEFAULT));
           socket.getOutputStream().write(response, 0, 1);
-          // a scheduled task runs after the event loop has read its sockets
-          sockets.nextLoop().schedule(() -> {}, 1, TimeUnit.MILLISECONDS).get();
+          // a task that the event loop itself schedules runs after it has read its sockets
+          EventLoop loop = sockets.nextLoop();
+          loop.submit(() -> loop.schedule(() -> {}, 1, TimeUnit.MILLISECONDS)).get().get();
 
           clock.advanceSeconds(2);
           assertThat(readFrame(socket)).as("still probed").isEqualTo(PING_CODE);
