@@ -69,7 +69,7 @@ final class DeletionPhase {
       return finish(group, plan);
     }
     CleanupStep.Outcome outcome =
-        GroupPlan.isRetained(group)
+        GroupPlan.isRetained(group) && !retainStep.awaitsItsData(group, plan.get())
             ? retainStep.close(group, cluster.get(), plan.get(), Instant.now())
             : cleanupStep.clean(group, cluster.get(), plan.get(), Instant.now());
     if (!outcome.isDone()) {

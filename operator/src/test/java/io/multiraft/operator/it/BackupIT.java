@@ -2,6 +2,7 @@ package io.multiraft.operator.it;
 
 import static io.multiraft.operator.it.World.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.Event;
@@ -372,19 +373,36 @@ class BackupIT {
       for (int ordinal = 0; ordinal < 3; ordinal++) {
         assertThat(world.fleet().node(ordinal).groupIds()).isEmpty();
       }
-      RaftGroup group = world.group("team-a");
-      GroupPlan plan = GroupPlan.of(group).orElseThrow();
-      FakeNode first = world.fleet().node(plan.members().get(0).nodeId() - 1);
-      new AdminClient(ForkJoinPool.commonPool(), new ObjectMapper(), () -> true)
-          .restore(
-              new NodeAddress(first.host(), first.port()),
-              token(world),
-              AddGroupRequests.bootstrap(group, plan),
-              new ByteArrayInputStream(FakeFleet.backup()))
-          .join();
+      upload(world, world.group("team-a"));
       soon().until(() -> world.isReady("team-a"));
       assertThat(world.fleet().requests("RESTORE")).isEqualTo(1);
     }
+  }
+
+  @Test
+  void dataThatArrivesAfterADeletionWithRetainMakesNoGroup() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(3);
+      restore(world, "team-a", new RestoreSource(null, null, null, null, true));
+      world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
+      awaitReason(world, "team-a", Reason.WAITING_FOR_UPLOAD);
+      RaftGroup group = world.group("team-a");
+      deleteGroup(world, "team-a");
+      assertThatThrownBy(() -> upload(world, group)).hasMessageContaining("was removed here");
+    }
+  }
+
+  private static void upload(World world, RaftGroup group) throws Exception {
+    GroupPlan plan = GroupPlan.of(group).orElseThrow();
+    FakeNode first = world.fleet().node(plan.members().get(0).nodeId() - 1);
+    new AdminClient(ForkJoinPool.commonPool(), new ObjectMapper(), () -> true)
+        .restore(
+            new NodeAddress(first.host(), first.port()),
+            token(world),
+            AddGroupRequests.bootstrap(group, plan),
+            new ByteArrayInputStream(FakeFleet.backup()))
+        .join();
   }
 
   private static String token(World world) {

@@ -5,6 +5,7 @@ import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.admin.GroupDocument;
 import io.multiraft.operator.group.calls.OwnerCalls;
 import io.multiraft.operator.group.model.GroupPlan;
+import io.multiraft.operator.group.model.Origin;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeObserver;
 import io.multiraft.operator.observe.NodeView;
@@ -28,6 +29,20 @@ public final class RetainStep {
     this.observer = observer;
     this.owners = owners;
     this.deadline = deadline;
+  }
+
+  /**
+   * Whether the group's backup or upload has certainly not arrived, so that there is nothing to
+   * keep. Such a group is removed instead: data that arrives later would make a first member that
+   * nobody joins, which never has a leader and never leaves its node.
+   */
+  public boolean awaitsItsData(RaftGroup group, GroupPlan plan) {
+    List<NodeView> views = observer.views(GroupPlan.cluster(group));
+    return !GroupPlan.isBootstrapped(group)
+        && Origin.of(group) != Origin.EMPTY
+        && plan.bootstrapMembers(GroupPlan.cluster(group)).stream()
+            .allMatch(one -> views.stream().anyMatch(view -> view.podName().equals(one.node())))
+        && views.stream().allMatch(view -> view.isSynced() && view.group(plan.groupId()).isEmpty());
   }
 
   public CleanupStep.Outcome close(
