@@ -145,8 +145,8 @@ final class GroupEvents {
     recorder.warning(
         group,
         "RemovalTimedOut",
-        "Timed out waiting for %s; the group's data there is deleted when they return."
-            .formatted(nodes));
+        "Timed out waiting for %s; the group's data there is %s when they return."
+            .formatted(nodes, GroupPlan.isRetained(group) ? "retained" : "deleted"));
   }
 
   /** Forgets a deleted cluster. */

@@ -124,6 +124,20 @@ class GroupEventsTest {
   }
 
   @Test
+  void aDeletionThatTimesOutSaysWhetherTheDataStays() {
+    RaftGroup retained =
+        Serialization.unmarshal(
+            "metadata: {name: r}\nspec: {clusterRef: {name: demo}, deletionPolicy: Retain}",
+            RaftGroup.class);
+    events.gaveUp(group("g", "demo-0"), "demo-2");
+    events.gaveUp(retained, "demo-2");
+    assertThat(told)
+        .satisfiesExactly(
+            one -> assertThat(one).contains("is deleted"),
+            one -> assertThat(one).contains("is retained").doesNotContain("deleted"));
+  }
+
+  @Test
   void aGroupThatChangesItsLeaderAllTheTimeSaysSoOnce() {
     events.written(group("g", "demo-0"), group("g", "demo-1"));
     events.written(group("g", "demo-1"), group("g", "demo-0"));
