@@ -248,8 +248,8 @@ public final class Applier {
       return;
     }
     if (recovery.isImpossible()) {
-      String noState = isOnDisk ? "no usable state on disk, " : "";
-      fail(noState + "no readable snapshot, and the log does not start at index 1", null);
+      String orState = isOnDisk ? " or state on disk" : "";
+      fail("no readable snapshot" + orState + ", and the log does not start at index 1", null);
     } else if (recovery.snapshot().isPresent()) {
       restore(recovery.snapshot().get());
     } else if (recovery.mustOpen()) {
