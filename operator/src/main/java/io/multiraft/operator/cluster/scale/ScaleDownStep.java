@@ -121,7 +121,7 @@ public final class ScaleDownStep {
         returning,
         surplus.isEmpty() ? List.of() : tooLarge(key, cluster, wanted, views),
         othersInSight && RETAIN.equals(settings.storage().whenScaled()),
-        failingTemplate(cluster, settings, wanted, pods));
+        surplus.isEmpty() ? List.of() : failingTemplate(cluster, settings, wanted, pods));
   }
 
   /** Not pods that find no Kubernetes node: fewer of them may be the cure. */

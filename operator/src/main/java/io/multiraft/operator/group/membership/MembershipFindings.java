@@ -31,7 +31,7 @@ final class MembershipFindings {
     }
     List<String> ignored = ignoredKeys(who.topologyKeys(), now);
     return ignored.isEmpty()
-        ? declaredLost(who, who.cluster(), now)
+        ? declaredLost(who, now)
         : List.of(Finding.no(UP_TO_DATE, Reason.ZONES_IGNORED, String.join(", ", ignored)));
   }
 
@@ -88,7 +88,7 @@ final class MembershipFindings {
   }
 
   /** A declaration that was not needed would take effect when these members are next away. */
-  private static List<Finding> declaredLost(DesiredMembership who, ClusterKey key, Situation now) {
+  private static List<Finding> declaredLost(DesiredMembership who, Situation now) {
     return now.seats().stream()
         .filter(seat -> seat.health() == Health.HERE && who.lost().own().contains(seat.serverId()))
         .limit(1)
@@ -98,7 +98,7 @@ final class MembershipFindings {
                     UP_TO_DATE,
                     Reason.LOST_MEMBER_RUNS,
                     seat.serverId(),
-                    Names.podName(key, seat.nodeId())))
+                    Names.podName(who.cluster(), seat.nodeId())))
         .toList();
   }
 

@@ -174,7 +174,8 @@ public final class MembershipStep {
     }
     moves.cancel(key, name);
     if (step instanceof Step.NoSpare noSpare && noSpare.goneNodeIds().isEmpty()) {
-      Map<String, Duration> hosts = possibleHosts(key, cluster, leader, views, refused);
+      Map<String, Duration> hosts =
+          possibleHosts(key, cluster, leader, views, observedReplicas, refused);
       if (hosts.size() >= who.voters() + who.learners()) {
         return new Outcome(
             MembershipFindings.changing("waiting for a node that can take a new member"),
@@ -201,9 +202,10 @@ public final class MembershipStep {
       RaftCluster cluster,
       GroupDocument leader,
       List<NodeView> views,
+      List<ObservedReplica> observedReplicas,
       Set<String> refused) {
     Set<String> unfit = new HashSet<>(refused);
-    ObservedReplica.of(views, leader.groupId()).stream()
+    observedReplicas.stream()
         .filter(seen -> seen.group().isPresent() && seen.group(leader.uid()).isEmpty())
         .forEach(seen -> unfit.add(seen.podName()));
     Stream<String> pods =
