@@ -3,8 +3,6 @@ package io.multiraft.node.etcd;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.ElectionGrpc;
 import io.etcd.jetcd.api.lock.LockGrpc;
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -12,6 +10,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.multiraft.node.RaftException;
+import io.multiraft.node.etcd.transport.AbortableCall;
 import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.port.tls.GroupCertificate;
@@ -104,15 +103,12 @@ final class GroupCallGuard implements ServerInterceptor {
     return one.getFullMethodName().equals(other.getFullMethodName());
   }
 
-  /** Synchronized, since the service and the periodic check may use it at the same time. */
-  private final class Call<Q, R> extends SimpleForwardingServerCall<Q, R> {
+  private final class Call<Q, R> extends AbortableCall<Q, R> {
     private final GroupEndpoint group;
     private final Optional<GroupCertificate> certificate;
     private final boolean userOnly;
     private final Optional<NamedClientCheck> named;
     private final String groupUid;
-    private boolean closed;
-    private volatile boolean revoked;
 
     /** Whether the service has the whole request, and so may have executed it. */
     private volatile boolean started;
@@ -184,47 +180,28 @@ final class GroupCallGuard implements ServerInterceptor {
 
     /** Returns false if the call was revoked first. */
     private synchronized boolean tryStart() {
-      started = !revoked;
+      started = !isAborted();
       return started;
     }
 
     private synchronized void revoke(Status status) {
-      if (!closed) {
-        revoked = true;
-        close(started && isShort(getMethodDescriptor()) ? UNKNOWN_OUTCOME : status, new Metadata());
-      }
-    }
-
-    @Override
-    public synchronized void sendHeaders(Metadata headers) {
-      if (!closed) {
-        super.sendHeaders(headers);
-      }
+      abort(started && isShort(getMethodDescriptor()) ? UNKNOWN_OUTCOME : status);
     }
 
     @Override
     public synchronized void sendMessage(R message) {
-      if (checkAccess() && !closed) {
+      if (checkAccess()) {
         super.sendMessage(message);
       }
     }
 
     @Override
     public synchronized void close(Status status, Metadata trailers) {
-      if (!closed) {
-        closed = true;
-        activeCalls.remove(this);
-        super.close(status, trailers);
-      }
+      activeCalls.remove(this);
+      super.close(status, trailers);
     }
 
-    @Override
-    public boolean isCancelled() {
-      return revoked || super.isCancelled();
-    }
-
-    /** Reports a revoked call to the service as cancelled. */
-    private final class GuardedListener extends SimpleForwardingServerCallListener<Q> {
+    private final class GuardedListener extends ServiceListener {
       GuardedListener(ServerCall.Listener<Q> service) {
         super(service);
       }
@@ -252,11 +229,7 @@ final class GroupCallGuard implements ServerInterceptor {
       @Override
       public void onComplete() {
         activeCalls.remove(Call.this);
-        if (revoked) {
-          super.onCancel();
-        } else {
-          super.onComplete();
-        }
+        super.onComplete();
       }
     }
   }

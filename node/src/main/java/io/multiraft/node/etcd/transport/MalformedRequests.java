@@ -1,7 +1,5 @@
 package io.multiraft.node.etcd.transport;
 
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -30,7 +28,7 @@ public final class MalformedRequests {
           @SuppressWarnings("unchecked") // the call's own method, with another marshaller
           MethodDescriptor<Q, R> method = (MethodDescriptor<Q, R>) parser.method();
           Call<Q, R> call = new Call<>(client, method);
-          return new Requests<>(call, next.startCall(call, headers));
+          return call.listener(next.startCall(call, headers));
         }
       };
 
@@ -67,11 +65,8 @@ public final class MalformedRequests {
     }
   }
 
-  /** Synchronized, since the service may be sending when a request is refused. */
-  private static final class Call<Q, R> extends SimpleForwardingServerCall<Q, R> {
+  private static final class Call<Q, R> extends AbortableCall<Q, R> {
     private final MethodDescriptor<Q, R> method;
-    private boolean closed;
-    private volatile boolean refused;
 
     Call(ServerCall<Q, R> client, MethodDescriptor<Q, R> method) {
       super(client);
@@ -83,67 +78,17 @@ public final class MalformedRequests {
       return method;
     }
 
-    synchronized void refuse(Status status) {
-      if (!closed) {
-        close(status, new Metadata());
-      }
-      refused = true;
-    }
-
-    @Override
-    public synchronized void sendHeaders(Metadata headers) {
-      if (!refused) {
-        super.sendHeaders(headers);
-      }
-    }
-
-    @Override
-    public synchronized void sendMessage(R message) {
-      if (!refused) {
-        super.sendMessage(message);
-      }
-    }
-
-    @Override
-    public synchronized void close(Status status, Metadata trailers) {
-      if (!refused) {
-        closed = true;
-        super.close(status, trailers);
-      }
-    }
-  }
-
-  private static final class Requests<Q> extends SimpleForwardingServerCallListener<Q> {
-    private final Call<Q, ?> call;
-
-    Requests(Call<Q, ?> call, ServerCall.Listener<Q> service) {
-      super(service);
-      this.call = call;
-    }
-
-    @Override
-    public void onMessage(Q message) {
-      if (message instanceof Status refusal) {
-        call.refuse(refusal);
-      } else if (!call.refused) {
-        super.onMessage(message);
-      }
-    }
-
-    @Override
-    public void onHalfClose() {
-      if (!call.refused) {
-        super.onHalfClose();
-      }
-    }
-
-    @Override
-    public void onComplete() {
-      if (call.refused) {
-        super.onCancel();
-      } else {
-        super.onComplete();
-      }
+    ServerCall.Listener<Q> listener(ServerCall.Listener<Q> service) {
+      return new ServiceListener(service) {
+        @Override
+        public void onMessage(Q message) {
+          if (message instanceof Status refusal) {
+            abort(refusal);
+          } else {
+            super.onMessage(message);
+          }
+        }
+      };
     }
   }
 }
