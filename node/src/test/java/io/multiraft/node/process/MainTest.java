@@ -2,6 +2,9 @@ package io.multiraft.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.multiraft.node.NodeConfig;
 import io.multiraft.node.NodeVersion;
 import io.multiraft.node.SnapshotConfig;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -98,10 +102,32 @@ class MainTest {
     assertThat(configWith(option).maxLogBytes()).isEqualTo(bytes);
   }
 
+  @ParameterizedTest
+  @CsvSource({"--data=, 1", "--data=d, 0"})
+  void emptyDataDirectoryIsWarnedOf(String option, int warnings) {
+    Logger log = (Logger) LoggerFactory.getLogger(NodeOptions.class);
+    ListAppender<ILoggingEvent> lines = new ListAppender<>();
+    lines.start();
+    log.addAppender(lines);
+    try {
+      config(option, "--node-id=1");
+    } finally {
+      log.detachAppender(lines);
+    }
+
+    assertThat(lines.list)
+        .filteredOn(line -> line.getMessage().contains("using the working directory"))
+        .hasSize(warnings);
+  }
+
   private static NodeConfig configWith(String option) {
+    return config("--data=d", "--node-id=1", option);
+  }
+
+  private static NodeConfig config(String... arguments) {
     CommandSpec spec = CommandSpec.create();
     NodeOptions options = new NodeOptions(new OptionSet(spec));
-    new CommandLine(spec).parseArgs("--data=d", "--node-id=1", option);
+    new CommandLine(spec).parseArgs(arguments);
     return options.config();
   }
 
