@@ -58,7 +58,7 @@ public final class ClusterAssessment {
       findings.add(as(STALLED, true, observed.progress().lostVolumes().healthy().orElseThrow()));
     } else if (observed.podTroubles().stream().anyMatch(PodTrouble::needsSomebody)) {
       findings.add(as(STALLED, true, podsFailing(observed.podTroubles())));
-    } else if (!waiting.isEmpty() && !observed.paused()) {
+    } else if (!waiting.isEmpty() && rollout.isEmpty() && !observed.paused()) {
       findings.add(Finding.yes(RECONCILING, Reason.SCALING, wanted));
     } else if (observed.progress().scaleDown().upToDate().isPresent()) {
       Finding scaleDown = observed.progress().scaleDown().upToDate().get();

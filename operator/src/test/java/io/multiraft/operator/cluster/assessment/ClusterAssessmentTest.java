@@ -17,6 +17,7 @@ import io.multiraft.operator.observe.NodeView;
 import io.multiraft.operator.observe.Views;
 import io.multiraft.operator.status.ConditionType;
 import io.multiraft.operator.status.Finding;
+import io.multiraft.operator.status.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +125,17 @@ class ClusterAssessmentTest {
     assertThat(find(ConditionType.STALLED, seen(2, 3), List.of(), late))
         .hasValueSatisfying(stalled -> assertThat(stalled.message()).contains("ErrImagePull"));
     assertThat(find(ConditionType.RECONCILING, seen(2, 3), List.of(), late)).isEmpty();
+  }
+
+  @Test
+  void podThatARolloutReplacesIsNotScaling() {
+    Optional<Finding> rollout =
+        Optional.of(new Finding(ConditionType.UP_TO_DATE, false, Reason.ROLLING_OUT, "demo-2"));
+
+    assertThat(ClusterAssessment.of(withoutPods(0, 3), rollout, List.of()))
+        .filteredOn(one -> one.type() == ConditionType.RECONCILING)
+        .extracting(Finding::reason)
+        .containsExactly(Reason.ROLLING_OUT);
   }
 
   private static Pod withoutImage(int ordinal, String since) {
