@@ -219,6 +219,16 @@ class GroupOwnerTest {
                 assertThatThrownBy(() -> put(client)).hasMessageStartingWith("PERMISSION_DENIED"));
   }
 
+  /** Nothing else keeps a former owner out of a member that missed an adoption. */
+  @Test
+  void refusesFromTheStartWhatWasRevokedWhileTheNodeWasDown() throws Exception {
+    cluster.stop(1);
+    keep("uid-1 " + Instant.now().plusSeconds(60));
+    cluster.start(1, TlsConfig.Provider.AUTO);
+    assertThatThrownBy(() -> put(connect(ROLE, uid("uid-1"))))
+        .hasMessageStartingWith("PERMISSION_DENIED");
+  }
+
   @Test
   void closesCallsOfRevokedCertificate() throws Exception {
     ManagedChannel client = connect(ROLE, uid("uid-1"));

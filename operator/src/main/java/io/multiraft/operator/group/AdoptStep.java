@@ -1,22 +1,30 @@
 package io.multiraft.operator.group;
 
 import io.multiraft.crds.Adoption;
+import io.multiraft.crds.ClusterTls;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.operator.admin.GroupDocument;
+import io.multiraft.operator.cluster.certificates.ClusterCertificates;
 import io.multiraft.operator.group.calls.OwnerCalls;
 import io.multiraft.operator.group.model.GroupMembers;
 import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupOwnership;
 import io.multiraft.operator.group.model.GroupPlan;
+import io.multiraft.operator.group.model.ObservedReplica;
 import io.multiraft.operator.kubernetes.Names;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.NodeObserver;
 import io.multiraft.operator.observe.NodeView;
 import io.multiraft.operator.status.Reason;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,10 +36,12 @@ import java.util.stream.Stream;
 final class AdoptStep {
   private final NodeObserver observer;
   private final OwnerCalls owners;
+  private final ClusterCertificates certificates;
 
-  AdoptStep(NodeObserver observer, OwnerCalls owners) {
+  AdoptStep(NodeObserver observer, OwnerCalls owners, ClusterCertificates certificates) {
     this.observer = observer;
     this.owners = owners;
+    this.certificates = certificates;
   }
 
   /** The plan of a RaftGroup that lost its status, as its nodes show it. */
@@ -105,26 +115,63 @@ final class AdoptStep {
   }
 
   /** Makes the RaftGroup the owner of the group on each node; true while one has another owner. */
-  boolean claim(RaftGroup group, GroupPlan plan) {
+  boolean claim(RaftGroup group, GroupPlan plan, RaftCluster cluster) {
     ClusterKey key = GroupPlan.cluster(group);
     String uid = group.getMetadata().getUid();
-    boolean claims = false;
     if (group.getSpec().paused()) {
       return false;
     }
-    for (NodeView view : observer.views(key)) {
-      Optional<GroupDocument> found =
-          view.group(plan.groupId())
-              .filter(
-                  one ->
-                      GroupOwnership.owns(group, one) && !one.uid().equals(uid) && !one.isFailed())
-              // Asked for the plan, too; but whoever may write the status could make one up.
-              .filter(one -> nameOf(one).equals(GroupPlan.name(group)));
-      if (found.isPresent() && view.isSynced()) {
-        owners.change(key, view, found.get(), uid);
-        claims = true;
+    List<NodeView> views = observer.views(key);
+    Map<NodeView, GroupDocument> unclaimed = new LinkedHashMap<>();
+    for (NodeView view : views) {
+      view.group(plan.groupId())
+          .filter(one -> GroupOwnership.owns(group, one) && !one.uid().equals(uid))
+          .filter(one -> view.isSynced() && !one.isFailed())
+          // Asked for the plan, too; but whoever may write the status could make one up.
+          .filter(one -> nameOf(one).equals(GroupPlan.name(group)))
+          .ifPresent(one -> unclaimed.put(view, one));
+    }
+    if (unclaimed.isEmpty()) {
+      return false;
+    }
+    boolean mustWait =
+        cluster.getSpec().tls().mode() == ClusterTls.Mode.Operator
+            && formerUidLeftOpen(key, uid, unclaimed.values(), views)
+                .filter(former -> !withdraw(key, former))
+                .isPresent();
+    if (!mustWait) {
+      unclaimed.forEach((view, found) -> owners.change(key, view, found, uid));
+    }
+    return true;
+  }
+
+  /**
+   * The uid under which a member may still serve clients, since its node was away when the group
+   * was closed. That member gets the new owner's writes, so the certificates for this uid have to
+   * go before the first node reopens the group.
+   */
+  private static Optional<String> formerUidLeftOpen(
+      ClusterKey key, String uid, Collection<GroupDocument> unclaimed, List<NodeView> views) {
+    for (GroupDocument found : unclaimed) {
+      Set<String> closed = new HashSet<>();
+      for (ObservedReplica seen : ObservedReplica.of(views, found.groupId())) {
+        if (seen.group().filter(one -> one.uid().equals(uid)).isPresent()) {
+          return Optional.empty(); // reopened already
+        } else if (seen.group().filter(GroupDocument::isRetained).isPresent()) {
+          closed.add(seen.podName());
+        }
+      }
+      if (!found.resourceUid().equals(uid)
+          && found.members().stream()
+              .anyMatch(member -> !closed.contains(Names.podName(key, member.nodeId())))) {
+        return Optional.of(found.resourceUid());
       }
     }
-    return claims;
+    return Optional.empty();
+  }
+
+  /** Whether the nodes' Secret says it, which a node reads before it serves. */
+  private boolean withdraw(ClusterKey key, String uid) {
+    return certificates.authorities(key).isPresent() && certificates.withdraw(key, uid);
   }
 }

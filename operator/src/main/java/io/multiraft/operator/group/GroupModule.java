@@ -135,7 +135,7 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
   private GroupReconciler reconciler(BackupSource backups, Consumer<ClusterKey> onMisplacedLeader) {
     GroupStatusStep status =
         new GroupStatusStep(client, config.timings().progressInterval(), statusWrites);
-    AdoptStep adoptStep = new AdoptStep(access.observer(), calls.owners());
+    AdoptStep adoptStep = new AdoptStep(access.observer(), calls.owners(), components.certificates());
     FirstMembersStep memberStep =
         new FirstMembersStep(access.observer(), calls.nodes(), calls.restores());
     QuotaStep quotaStep =

@@ -46,7 +46,7 @@ final class MemberPhase {
   void observe(GroupContext context) {
     RaftGroup group = context.group;
     GroupPlan plan = context.plan;
-    boolean isClaiming = adoptStep.claim(group, plan);
+    boolean isClaiming = adoptStep.claim(group, plan, context.cluster);
     boolean isBootstrapped = GroupPlan.isBootstrapped(group);
     // Read once: a node that answers in between would make the plan's members look current.
     List<ObservedReplica> replicas =

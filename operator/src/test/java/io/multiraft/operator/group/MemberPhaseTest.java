@@ -81,7 +81,7 @@ class MemberPhaseTest {
     MemberPhase phase =
         new MemberPhase(
             cluster -> views.getAndSet(later),
-            new AdoptStep(withoutNodes, null),
+            new AdoptStep(withoutNodes, null, null),
             new FirstMembersStep(withoutNodes, calls, restores),
             null,
             null,

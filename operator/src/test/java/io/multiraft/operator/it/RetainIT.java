@@ -3,12 +3,14 @@ package io.multiraft.operator.it;
 import static io.multiraft.operator.it.World.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.crds.ClusterTls;
 import io.multiraft.crds.Condition;
 import io.multiraft.crds.Member;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.crds.RaftGroupSpec.DeletionPolicy;
 import io.multiraft.crds.RetainedGroup;
+import io.multiraft.operator.kubernetes.SecretStore;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -343,6 +345,29 @@ class RetainIT {
       String third = adopt(world, id, second);
       world.runPod(2);
       awaitOwner(world, id, third);
+    }
+  }
+
+  /** Such a node returns with the group open under the former uid, and gets the new data. */
+  @Test
+  void adoptionRevokesFormerCertificatesOnlyIfANodeMissedTheRetention() throws Exception {
+    try (World world =
+        new World().tls(ClusterTls.Mode.Operator).removalTimeout(Duration.ofSeconds(1))) {
+      String first = make(world, DeletionPolicy.Retain);
+      int id = keep(world);
+      soon().until(() -> owners(world, id).equals(Set.of("retained:" + first)));
+      world.adoptGroup("team-a", id, first);
+      soon().until(() -> world.isReady("team-a"));
+      String second = world.group("team-a").getMetadata().getUid();
+
+      world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
+      world.deletePod(2);
+      keep(world);
+      String third = adopt(world, id, second);
+
+      assertThat(SecretStore.text(world.secret("demo-nodes-tls"), "client-certificates"))
+          .contains(second)
+          .doesNotContain(first, third);
     }
   }
 
