@@ -118,7 +118,7 @@ final class GroupStatusStep {
             before.restoredFrom(),
             null,
             null,
-            before.members(),
+            before.members().stream().map(GroupStatusStep::unobserved).toList(),
             "0/" + group.getSpec().voters(),
             before.quotaUsedPercent(),
             before.endpoint(),
@@ -128,6 +128,12 @@ final class GroupStatusStep {
             before.clients(),
             before.restoredFromRaftBackup());
     return after.equals(before) ? Outcome.unchanged() : write(group, after);
+  }
+
+  /** The member stays listed, but nobody sees its role and state now. */
+  private static Member unobserved(Member member) {
+    return new Member(
+        member.node(), member.serverId(), null, MemberState.Unknown.class.getSimpleName());
   }
 
   /**

@@ -171,6 +171,9 @@ class GroupIT {
       // The cluster is made again: its status is empty, its disks are not.
       world.deleteCluster();
       awaitReason(world, "team-a", "Ready", "ClusterNotFound");
+      assertThat(world.group("team-a").getStatus().members())
+          .hasSize(3)
+          .allMatch(member -> member.state().equals("Unknown") && member.role() == null);
       world.createCluster(3);
       world.createGroup("team-b");
       soon().until(() -> world.isReady("team-b") && world.isReady("team-a"));
