@@ -5,6 +5,7 @@ import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.crds.UnrecognizedValues;
+import io.multiraft.operator.group.calls.OwnerCalls;
 import io.multiraft.operator.group.deletion.CleanupStep;
 import io.multiraft.operator.group.deletion.RetainStep;
 import io.multiraft.operator.group.model.GroupIndex;
@@ -26,6 +27,7 @@ final class DeletionPhase {
   private final GroupIndex index;
   private final GroupStatusStep status;
   private final AdoptStep adoptStep;
+  private final FirstMembersStep memberStep;
   private final CleanupStep cleanupStep;
   private final RetainStep retainStep;
   private final GroupEvents events;
@@ -39,6 +41,7 @@ final class DeletionPhase {
       GroupIndex index,
       GroupStatusStep status,
       AdoptStep adoptStep,
+      FirstMembersStep memberStep,
       CleanupStep cleanupStep,
       RetainStep retainStep,
       GroupEvents events,
@@ -47,6 +50,7 @@ final class DeletionPhase {
     this.index = index;
     this.status = status;
     this.adoptStep = adoptStep;
+    this.memberStep = memberStep;
     this.cleanupStep = cleanupStep;
     this.retainStep = retainStep;
     this.events = events;
@@ -67,6 +71,11 @@ final class DeletionPhase {
         GroupPlan.of(group).or(() -> planPastCaches(group)).or(() -> adoptStep.findOnNodes(group));
     if (cluster.isEmpty() || plan.isEmpty()) {
       return finish(group, plan);
+    }
+    if (GroupPlan.isRetained(group)
+        && retainStep.hasTimeLeft(group, Instant.now())
+        && memberStep.completeRestore(group, plan.get())) { // nobody joins once it is closed
+      return DeleteControl.noFinalizerRemoval().rescheduleAfter(OwnerCalls.RETRY_INTERVAL);
     }
     CleanupStep.Outcome outcome =
         GroupPlan.isRetained(group) && !retainStep.awaitsItsData(group, plan.get())

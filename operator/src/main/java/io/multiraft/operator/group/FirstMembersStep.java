@@ -86,10 +86,7 @@ public final class FirstMembersStep {
     }
     ClusterKey key = GroupPlan.cluster(group);
     Origin origin = Origin.of(group);
-    boolean hasData =
-        members.stream()
-            .anyMatch(
-                one -> plan.isFirst(one.planned()) && one.state() instanceof MemberState.Present);
+    boolean hasData = hasData(plan, members);
     for (GroupAssessment.Member member : members) {
       if (!(member.state() instanceof MemberState.Absent)) {
         continue;
@@ -103,6 +100,33 @@ public final class FirstMembersStep {
         restores.restore(group, plan, () -> observer.view(key, member.node()));
       }
     }
+  }
+
+  /**
+   * Lets the others join a first member that has its backup or upload. Alone it never has a leader.
+   *
+   * @return whether members may still be made
+   */
+  boolean completeRestore(RaftGroup group, GroupPlan plan) {
+    if (GroupPlan.isBootstrapped(group)
+        || Origin.of(group) == Origin.EMPTY
+        || group.getSpec().paused()) {
+      return false;
+    }
+    List<ObservedReplica> replicas =
+        ObservedReplica.of(observer.views(GroupPlan.cluster(group)), plan.groupId());
+    List<GroupAssessment.Member> members = observe(group, plan, plan.members(), replicas);
+    if (hasData(plan, members)
+        && members.stream().anyMatch(one -> one.state() instanceof MemberState.Absent)) {
+      bootstrap(group, plan, members);
+      return true;
+    }
+    return members.stream().anyMatch(one -> one.state() instanceof MemberState.Unknown);
+  }
+
+  private static boolean hasData(GroupPlan plan, List<GroupAssessment.Member> members) {
+    return members.stream()
+        .anyMatch(one -> plan.isFirst(one.planned()) && one.state() instanceof MemberState.Present);
   }
 
   /** Whether the group's backup is being sent to its first member, or waits for its turn. */

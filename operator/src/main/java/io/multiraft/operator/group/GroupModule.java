@@ -135,7 +135,8 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
   private GroupReconciler reconciler(BackupSource backups, Consumer<ClusterKey> onMisplacedLeader) {
     GroupStatusStep status =
         new GroupStatusStep(client, config.timings().progressInterval(), statusWrites);
-    AdoptStep adoptStep = new AdoptStep(access.observer(), calls.owners(), components.certificates());
+    AdoptStep adoptStep =
+        new AdoptStep(access.observer(), calls.owners(), components.certificates());
     FirstMembersStep memberStep =
         new FirstMembersStep(access.observer(), calls.nodes(), calls.restores());
     QuotaStep quotaStep =
@@ -179,7 +180,7 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
         new ClientPhase(serviceStep, secretStep, namedClientStep),
         new AssessmentPhase(
             memberStep, membershipStep, formerGroups, status, events, onMisplacedLeader),
-        deletionPhase(status, adoptStep, onDeleted));
+        deletionPhase(status, adoptStep, memberStep, onDeleted));
   }
 
   private PlanStep planStep() {
@@ -194,13 +195,17 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
   }
 
   private DeletionPhase deletionPhase(
-      GroupStatusStep status, AdoptStep adoptStep, List<Consumer<RaftGroup>> onDeleted) {
+      GroupStatusStep status,
+      AdoptStep adoptStep,
+      FirstMembersStep memberStep,
+      List<Consumer<RaftGroup>> onDeleted) {
     RemovalDeadline deadline = new RemovalDeadline(config.timings().removal(), System::nanoTime);
     return new DeletionPhase(
         client,
         index,
         status,
         adoptStep,
+        memberStep,
         new CleanupStep(access.observer(), calls.nodes(), idCheck, deletedGroups, deadline),
         new RetainStep(access.observer(), calls.owners(), deadline),
         events,

@@ -393,6 +393,27 @@ class BackupIT {
     }
   }
 
+  @Test
+  void aRestoreWhoseDataHasArrivedIsRetainedWithAllItsMembers() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(3);
+      restore(world, "team-a", new RestoreSource(null, null, null, null, true));
+      world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
+      awaitReason(world, "team-a", Reason.WAITING_FOR_UPLOAD);
+      RaftGroup group = world.group("team-a");
+      world.stopOperator();
+      upload(world, group);
+      world.deleteGroup("team-a");
+      world.startOperator();
+      soon().until(() -> world.group("team-a") == null);
+      for (int ordinal = 0; ordinal < 3; ordinal++) {
+        assertThat(world.fleet().node(ordinal).owners().values())
+            .containsExactly("retained:" + group.getMetadata().getUid());
+      }
+    }
+  }
+
   private static void upload(World world, RaftGroup group) throws Exception {
     GroupPlan plan = GroupPlan.of(group).orElseThrow();
     FakeNode first = world.fleet().node(plan.members().get(0).nodeId() - 1);

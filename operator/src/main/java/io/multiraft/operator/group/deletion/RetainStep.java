@@ -45,6 +45,11 @@ public final class RetainStep {
         && views.stream().allMatch(view -> view.isSynced() && view.group(plan.groupId()).isEmpty());
   }
 
+  /** Whether the deletion may still wait for nodes. */
+  public boolean hasTimeLeft(RaftGroup group, Instant now) {
+    return !deadline.remaining(group, now).isZero();
+  }
+
   public CleanupStep.Outcome close(
       RaftGroup group, RaftCluster cluster, GroupPlan plan, Instant now) {
     ClusterKey key = GroupPlan.cluster(group);
