@@ -9,7 +9,12 @@ import java.util.concurrent.TimeUnit;
 final class Route {
   static final long REPEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private static final long KEEP_NANOS = TimeUnit.MINUTES.toNanos(10);
+
   final int groupId;
+
+  /** Of the latest request. */
+  long deadlineNanos;
 
   /** Requests that wait until the leader is known. */
   final Queue<GroupCall> waiting = new ArrayDeque<>();
@@ -41,6 +46,11 @@ final class Route {
 
   Route(int groupId) {
     this.groupId = groupId;
+  }
+
+  /** Whether all requests ended long ago, so the group may no longer exist. */
+  boolean isUnused(long nowNanos) {
+    return nowNanos - deadlineNanos > KEEP_NANOS && waiting.isEmpty() && !lookupPending;
   }
 
   /** The leader is found, or nobody waits for it any more. */

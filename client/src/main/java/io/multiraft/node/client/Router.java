@@ -10,6 +10,7 @@ import io.multiraft.node.wire.ResultCode;
 import io.netty.channel.EventLoop;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +61,7 @@ final class Router {
       return;
     }
     Route route = route(call.groupId());
+    route.deadlineNanos = call.deadlineNanos();
     if (route.leader != null && route.leader.isUnreachable()) {
       route.leader = null; // connecting may take longer than this request waits
     }
@@ -71,9 +73,13 @@ final class Router {
     }
   }
 
+  /** Fibonacci hashing, since Netty's map uses only the low bits, in which ids may be equal. */
+  private static int key(int groupId) {
+    return Integer.reverse(groupId * 0x9e3779b9);
+  }
+
   private Route route(int groupId) {
-    // Fibonacci hashing, since Netty's map uses only the low bits, in which ids may be equal
-    int key = Integer.reverse(groupId * 0x9e3779b9);
+    int key = key(groupId);
     Route route = routes.get(key);
     if (route == null) {
       route = new Route(groupId);
@@ -271,11 +277,12 @@ final class Router {
     send(connection(endpoint), call);
   }
 
-  /** Times out late requests. */
+  /** Times out late requests, and forgets the groups that are no longer used. */
   void sweep() {
     long now = transport.nanoTime();
     // copied, since a timeout may open a connection to another node
     List.copyOf(connections.values()).forEach(connection -> connection.sweep(now));
+    List<Route> unused = new ArrayList<>();
     for (Route route : routes.values()) {
       route.waiting.removeIf(
           call -> {
@@ -290,7 +297,11 @@ final class Router {
       if (route.waiting.isEmpty()) {
         route.endSearch();
       }
+      if (route.isUnused(now)) {
+        unused.add(route);
+      }
     }
+    unused.forEach(route -> routes.remove(key(route.groupId)));
     flush();
   }
 

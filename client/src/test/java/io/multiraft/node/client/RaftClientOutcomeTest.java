@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.multiraft.node.client.RaftClientException.Kind;
+import io.multiraft.node.port.ForwardingTransport;
 import io.multiraft.node.port.LateTransport;
 import io.multiraft.node.port.SocketTransport;
 import io.multiraft.node.raft.ClusterConfig;
@@ -42,6 +43,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -203,6 +205,34 @@ class RaftClientOutcomeTest {
     leader = request -> code(request, ResultCode.OK);
     assertThat(append("another").get(60, TimeUnit.SECONDS)).isEmpty();
     assertThat(writes).as("each write is sent once").hasValue(2);
+  }
+
+  @Test
+  void forgetsGroupThatItNoLongerUses() throws Exception {
+    leader = request -> code(request, ResultCode.OK);
+    AtomicLong skippedNanos = new AtomicLong();
+    try (SocketTransport sockets = new SocketTransport(1);
+        RaftClient skipping =
+            RaftClient.on(
+                new ForwardingTransport(sockets) {
+                  @Override
+                  public long nanoTime() {
+                    return super.nanoTime() + skippedNanos.get();
+                  }
+                },
+                ClientConfig.of(List.of("127.0.0.1:" + server.getLocalPort()))
+                    .withRequestTimeoutMillis(30_000))) {
+      skipping.append(7, new byte[1]).get(60, TimeUnit.SECONDS);
+      int lookupsBefore = lookups.get();
+      Awaitility.await()
+          .atMost(60, TimeUnit.SECONDS)
+          .until(
+              () -> {
+                skipping.append(7, new byte[1]).get(60, TimeUnit.SECONDS);
+                skippedNanos.addAndGet(TimeUnit.HOURS.toNanos(1));
+                return lookups.get() > lookupsBefore;
+              });
+    }
   }
 
   @Test
