@@ -27,6 +27,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -170,6 +171,21 @@ class GroupOwnerTest {
     changeOwner("retained:uid-1", "uid-next");
     put(client);
     assertThat(watch.messages).as("nothing of the next owner's").hasSize(1);
+  }
+
+  /** Clients leave the stream open when their leases have ended. It would keep the whole store. */
+  @Test
+  void idleStreamOfRenewalsEndsWhenItsGroupIsRemoved() throws Exception {
+    ManagedChannel client = connect(ROLE);
+    put(client);
+    Stream<Object> renewals = new Stream<>();
+    LeaseGrpc.newStub(client)
+        .leaseKeepAlive(cast(renewals))
+        .onNext(LeaseKeepAliveRequest.newBuilder().setID(1).build());
+    renewals.awaitMessage();
+
+    cluster.node(1).groups().remove(1, "uid-1", OptionalInt.empty()).get(60, TimeUnit.SECONDS);
+    assertThat(renewals.end.get(60, TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
   }
 
   @SuppressWarnings("unchecked") // compared by identity only

@@ -2,6 +2,7 @@ package io.multiraft.node.etcd;
 
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.ElectionGrpc;
+import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -143,7 +144,7 @@ final class GroupCallGuard implements ServerInterceptor {
                 : Status.FAILED_PRECONDITION.withDescription(
                     "group " + group.qualifiedName() + " now belongs to another RaftGroup"));
       }
-      if (!isShort(getMethodDescriptor()) && group.isRemoved()) {
+      if (!isShort(getMethodDescriptor()) && (group.isRemoved() || isRenewingAtStoppedMember())) {
         return Optional.of(GrpcStatus.STOPPED); // a watch or a lock would wait in vain
       }
       if (userOnly && !group.store().auth().isEnabled() && !isDisablingAuth()) {
@@ -156,6 +157,12 @@ final class GroupCallGuard implements ServerInterceptor {
                   "the client certificate was revoked, or is for a former group "
                       + group.qualifiedName()
                       + ": use the current one in the group's client Secret"));
+    }
+
+    /** Clients leave such a stream open when their leases have ended, and it keeps the store. */
+    private boolean isRenewingAtStoppedMember() {
+      return isSame(getMethodDescriptor(), LeaseGrpc.getLeaseKeepAliveMethod())
+          && group.store().isClosed();
     }
 
     /** A member that has just started may not have applied the group's users yet. */

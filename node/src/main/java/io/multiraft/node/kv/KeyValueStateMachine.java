@@ -326,6 +326,11 @@ public final class KeyValueStateMachine
     return listeners.subscription(listener);
   }
 
+  /** Whether the member has stopped, or has replaced this store. Any thread. */
+  public boolean isClosed() {
+    return listeners.isClosed();
+  }
+
   /** How many watches clients have here. Any thread. */
   public int watches() {
     return listeners.watches();

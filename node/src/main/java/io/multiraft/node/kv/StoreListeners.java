@@ -264,6 +264,10 @@ public final class StoreListeners {
     return all.stream().mapToInt(one -> one.listener.watches()).sum();
   }
 
+  boolean isClosed() {
+    return closed;
+  }
+
   void close() {
     closed = true;
     all.forEach(subscription -> subscription.listener.closed());
