@@ -15,7 +15,6 @@ import io.multiraft.node.raft.ServerConfig;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -31,9 +30,6 @@ final class MembershipUpdate {
   private static final Logger LOG = LoggerFactory.getLogger(MembershipUpdate.class);
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** Names the pool: with two processors, Java 17 would else start a thread for each retry. */
-  private static final Scheduler RETRIES = Scheduler.on(ForkJoinPool.commonPool());
-
   /** A new member may need a large snapshot first. */
   private static final long CATCH_UP_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -45,6 +41,7 @@ final class MembershipUpdate {
   private final RaftServer server;
   private final List<RaftMember> wanted;
   private final Function<String, CompletableFuture<GroupReport>> ask;
+  private final Scheduler scheduler;
   private final CompletableFuture<Void> result = new CompletableFuture<>();
   private List<ServerConfig> target = List.of();
   private long configurationIndex = UNKNOWN;
@@ -52,7 +49,10 @@ final class MembershipUpdate {
   /** Those of the configuration at {@link #configurationIndex}; empty until a status shows them. */
   private List<ServerConfig> lastMembers = List.of();
 
-  private long stepStartNanos = System.nanoTime();
+  private long stepStartNanos;
+
+  /** When the leader last committed a step, or had only a catch-up to wait for. */
+  private long leaderReadyNanos;
 
   /**
    * @param ask asks the node at an endpoint for its report on the group
@@ -60,10 +60,18 @@ final class MembershipUpdate {
   MembershipUpdate(
       RaftServer server,
       List<RaftMember> wanted,
-      Function<String, CompletableFuture<GroupReport>> ask) {
+      Function<String, CompletableFuture<GroupReport>> ask,
+      Scheduler scheduler) {
     this.server = server;
     this.wanted = List.copyOf(wanted);
     this.ask = ask;
+    this.scheduler = scheduler;
+    startStep();
+  }
+
+  private void startStep() {
+    stepStartNanos = scheduler.nanoTime();
+    leaderReadyNanos = stepStartNanos;
   }
 
   /** Completes when the group has the wanted members; cancelling it stops the update. */
@@ -150,7 +158,7 @@ final class MembershipUpdate {
               LOG.info("{}: {} committed at index {}", server, change, index);
               configurationIndex = index;
               lastMembers = List.of();
-              stepStartNanos = System.nanoTime();
+              startStep();
               boolean removedItself =
                   change instanceof MembershipChange.Remove
                       && change.serverId() == status.serverId();
@@ -173,14 +181,20 @@ final class MembershipUpdate {
 
   /** Tries again if the reason may pass. */
   private void retry(MembershipResult why) {
+    long now = scheduler.nanoTime();
+    boolean catchesUp = why instanceof MembershipResult.NotCaughtUp;
+    if (catchesUp) {
+      leaderReadyNanos = now;
+    }
     boolean mayPass =
-        why instanceof MembershipResult.NotCaughtUp
+        catchesUp
             || why instanceof MembershipResult.NotReady
             || why instanceof MembershipResult.ChangeOpen
             || why instanceof MembershipResult.WouldLoseQuorum
             || why instanceof MembershipResult.StaleIndex;
-    long patience = why instanceof MembershipResult.NotCaughtUp ? CATCH_UP_NANOS : STEP_NANOS;
-    if (mayPass && System.nanoTime() - stepStartNanos < patience) {
+    boolean inTime =
+        catchesUp ? now - stepStartNanos < CATCH_UP_NANOS : now - leaderReadyNanos < STEP_NANOS;
+    if (mayPass && inTime) {
       later(this::next);
     } else {
       fail(new MembershipException(why));
@@ -192,7 +206,7 @@ final class MembershipUpdate {
    * still need the vote of this one, so its data must not be deleted.
    */
   private void awaitNextLeader(int removedServerId) {
-    if (System.nanoTime() - stepStartNanos > STEP_NANOS) {
+    if (scheduler.nanoTime() - stepStartNanos > STEP_NANOS) {
       fail(
           new RaftException(
               Reason.NO_LEADER, "this member was removed, but no other one leads the group yet"));
@@ -219,7 +233,7 @@ final class MembershipUpdate {
   }
 
   private void later(Runnable action) {
-    RETRIES.schedule(
+    scheduler.schedule(
         () -> {
           if (!result.isDone()) {
             action.run();

@@ -11,6 +11,7 @@ import io.multiraft.node.RaftServer;
 import io.multiraft.node.StateMachine;
 import io.multiraft.node.client.GroupReport;
 import io.multiraft.node.group.RefusedException;
+import io.multiraft.node.machine.VirtualTime;
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.MembershipChange;
 import io.multiraft.node.raft.MembershipChange.AddLearner;
@@ -132,6 +133,34 @@ class MembershipUpdatesTest {
   }
 
   @Test
+  void waitsForRefusalToPassLateInCatchUp() {
+    VirtualTime time = new VirtualTime();
+    leader.caughtUp = false;
+    CompletableFuture<Void> update =
+        new MembershipUpdates(MembershipUpdatesTest::report, time)
+            .start(leader, members(1, 2, 3, 4));
+    runFor(time, 120);
+
+    leader.ready = false;
+    runFor(time, 20);
+    leader.ready = true;
+    runFor(time, 1);
+    assertThat(update).isNotDone();
+
+    leader.ready = false;
+    runFor(time, 31);
+    assertThat(update).isCompletedExceptionally();
+  }
+
+  private static void runFor(VirtualTime time, int seconds) {
+    long end = time.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    boolean more = true;
+    while (more && time.nanoTime() < end) {
+      more = time.step();
+    }
+  }
+
+  @Test
   void laterCallForOtherMembersReplacesEarlierOne() throws Exception {
     leader.caughtUp = false;
     CompletableFuture<Void> first = updates.start(leader, members(1, 2, 3, 4));
@@ -207,6 +236,9 @@ class MembershipUpdatesTest {
     private volatile boolean caughtUp = true;
     private long index = 10;
 
+    /** False from an election until the term's first entry is committed. */
+    private boolean ready = true;
+
     /** A change in the log that holds up others until {@link #commit}. */
     private MembershipChange uncommitted;
 
@@ -229,6 +261,10 @@ class MembershipUpdatesTest {
     @Override
     public synchronized CompletableFuture<Long> changeMembership(
         long expectedConfigurationIndex, MembershipChange change) {
+      if (!ready) {
+        return CompletableFuture.failedFuture(
+            new MembershipException(new MembershipResult.NotReady()));
+      }
       if (uncommitted != null) {
         return CompletableFuture.failedFuture(
             new MembershipException(new MembershipResult.ChangeOpen(index + 1)));

@@ -4,7 +4,7 @@ import io.multiraft.node.client.typed.Scheduler;
 import java.util.PriorityQueue;
 
 /** Runs tasks one after another, in the order of their time. */
-final class VirtualTime implements Scheduler {
+public final class VirtualTime implements Scheduler {
   private record Task(long atNanos, long number, Runnable action) {}
 
   private final PriorityQueue<Task> tasks =
@@ -32,7 +32,7 @@ final class VirtualTime implements Scheduler {
   }
 
   /** Runs the next task; returns false if there is none. */
-  boolean step() {
+  public boolean step() {
     Task next = tasks.poll();
     if (next == null) {
       return false;
