@@ -4,6 +4,7 @@ import io.multiraft.node.RaftMember;
 import io.multiraft.node.client.GroupReport;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
+import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.wire.GroupInfo;
@@ -67,7 +68,7 @@ public final class MemberDiscovery {
       int groupId, List<CompletableFuture<GroupReport>> reports) {
     CompletableFuture<List<ServerConfig>> found = new CompletableFuture<>();
     Consumer<GroupReport> check =
-        said -> said.group().ifPresent(group -> found.complete(group.config().servers()));
+        said -> said.group().ifPresent(group -> completeWith(found, groupId, group.config()));
     // waits for the checks, not the reports: dependents of a future run in any order
     CompletableFuture.allOf(
             reports.stream()
@@ -76,9 +77,31 @@ public final class MemberDiscovery {
         .whenComplete(
             (all, failure) ->
                 found.completeExceptionally( // no effect if a node has reported the group
-                    refusal(
-                        Refusal.UNKNOWN_GROUP, "none of the given nodes has group " + groupId)));
+                    refusal(Refusal.UNKNOWN_GROUP, whyNotFound(groupId, failure))));
     return found;
+  }
+
+  private static void completeWith(
+      CompletableFuture<List<ServerConfig>> found, int groupId, ClusterConfig config) {
+    if (config.hasNuRaftServer()) {
+      found.completeExceptionally(
+          new IllegalArgumentException(
+              ("group %d still has NuRaft servers. Replace them before it moves to a shared port;"
+                      + " on a port of its own, join with an empty list of members")
+                  .formatted(groupId)));
+    } else {
+      found.complete(config.servers());
+    }
+  }
+
+  /**
+   * @param failure of a node that did not answer; null if all did
+   */
+  private static String whyNotFound(int groupId, Throwable failure) {
+    return failure == null
+        ? "none of the given nodes has group " + groupId
+        : "no node that answered has group %d; one did not answer: %s"
+            .formatted(groupId, cause(failure).getMessage());
   }
 
   private boolean isSelf(RaftMember member) {

@@ -47,6 +47,24 @@ class MemberDiscoveryTest {
   }
 
   @Test
+  void namesTheFailureOfANodeThatDoesNotAnswer() {
+    CompletableFuture<List<ServerConfig>> found = MemberDiscovery.members(7, List.of(report));
+    report.completeExceptionally(new IOException("node-1:1: connection refused"));
+    assertThatThrownBy(() -> found.getNow(null))
+        .hasMessageContaining("no node that answered has group 7")
+        .hasMessageContaining("node-1:1: connection refused");
+  }
+
+  @Test
+  void saysThatNuRaftServersMustBeReplacedFirst() {
+    ClusterConfig mixed = ClusterConfig.initial(List.of(ServerConfig.voter(1, "node-1:1", "")));
+    GroupInfo group = new GroupInfo(OptionalInt.of(1), mixed, mixed);
+    report.complete(new GroupReport(NODE, ResultCode.OK, true, Optional.of(group)));
+    assertThatThrownBy(() -> MemberDiscovery.members(7, List.of(report)).getNow(null))
+        .hasMessageContaining("group 7 still has NuRaft servers");
+  }
+
+  @Test
   void failsIfNoNodeHasTheGroup() {
     CompletableFuture<List<ServerConfig>> found = MemberDiscovery.members(7, List.of(report));
     report.complete(new GroupReport(NODE, ResultCode.UNKNOWN_GROUP, false, Optional.empty()));
