@@ -69,6 +69,14 @@ final class UnansweredRequests {
       responder.respond(ResponseFrame.refusal(request, ResultCode.REMOVED_MEMBER));
       return false;
     }
+    if (request.type() == MessageType.JOIN_CLUSTER_REQUEST && request.destinationId() != serverId) {
+      LOG.warn(
+          "Refusing to join as server {}: this server has id {}. Use that id in add_srv",
+          request.destinationId(),
+          serverId);
+      responder.ignore(request);
+      return false;
+    }
     if (caller.equals(admitted)
         && config.equals(admittedBy)
         && admittedServerId == request.sourceId()) {

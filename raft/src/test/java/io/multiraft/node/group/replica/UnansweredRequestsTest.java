@@ -67,6 +67,23 @@ class UnansweredRequestsTest {
     assertThat(answers.given).hasSize(1);
   }
 
+  /** Otherwise the cluster would get a voter that does not exist. */
+  @Test
+  void refusesToJoinNuRaftClusterUnderAnotherServerId() {
+    RaftCaller leader = new RaftCaller(Optional.empty(), 1, "somewhere");
+    ClusterConfig none = ClusterConfig.initial(List.of());
+    assertThat(incoming.admits(joinAs(5), leader, none, answers)).isFalse();
+    assertThat(incoming.admits(joinAs(1), leader, none, answers)).isTrue();
+    assertThat(answers.given)
+        .extracting(ResponseFrame::resultCode)
+        .containsExactly(ResultCode.FORBIDDEN);
+  }
+
+  private static RequestFrame joinAs(int serverId) {
+    return RequestFrame.legacy(
+        MessageType.JOIN_CLUSTER_REQUEST, 2, serverId, 3, 0, 0, 0, List.of());
+  }
+
   @Test
   void refusesRequestFromWrongNodeAndKeepsTheConnection() {
     ClusterConfig config =
