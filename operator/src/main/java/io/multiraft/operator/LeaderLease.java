@@ -10,6 +10,7 @@ import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfigurationBuilder;
 import java.time.InstantSource;
 import java.util.Set;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +63,7 @@ final class LeaderLease {
   LeaderElectionConfiguration configuration(KubernetesClient client) {
     return LeaderElectionConfigurationBuilder.aLeaderElectionConfiguration(name)
         .withLeaseNamespace(namespace)
+        .withIdentity(identity())
         // The framework would call System.exit, which never returns while a signal is handled.
         .withExitOnStopLeading(false)
         .withLeaderCallbacks(
@@ -74,6 +76,14 @@ final class LeaderLease {
                 holder ->
                     log.info("Lease {} is held by {}", name, holder == null ? "nobody" : holder)))
         .build();
+  }
+
+  /**
+   * The pod's name, and something that only this process has. If it found its own name in the lease
+   * of a killed one, the framework would call {@link #acquired} before it has renewed the lease.
+   */
+  private static String identity() {
+    return System.getenv().getOrDefault("HOSTNAME", NAME) + "_" + UUID.randomUUID();
   }
 
   /** The framework begins to reconcile when this returns. */

@@ -71,6 +71,34 @@ class MainIT {
     }
   }
 
+  /** As when its container runs out of memory: the lease still names the pod. */
+  @Test
+  void worksAgainAfterItWasKilledAndStartedInTheSamePod() throws Exception {
+    try (World world = new World()) {
+      try (OperatorProcess killed = withLease(world)) {
+        soon().until(() -> killed.log().contains("Acquired lease"));
+        killed.process().destroyForcibly().waitFor();
+      }
+      try (OperatorProcess again = withLease(world)) {
+        soon()
+            .failFast(() -> !again.process().isAlive())
+            .until(() -> again.log().contains("Acquired lease"));
+        world.startCluster(3);
+      }
+    }
+  }
+
+  private OperatorProcess withLease(World world) throws IOException {
+    return new OperatorProcess(
+        directory,
+        "operator",
+        ApiServer.get().kubeConfig(world.operatorToken()),
+        "--watch-namespace",
+        world.namespace(),
+        "--leader-election-namespace",
+        world.namespace());
+  }
+
   /** As after a watched namespace was deleted, and the operator's Role with it. */
   @Test
   void skipsANamespaceWithoutRightsUntilItHasThem() throws Exception {

@@ -97,7 +97,8 @@ class TwoOperatorsIT {
             .inNamespace(world.namespace())
             .withName("multiraft-operator." + world.namespace())
             .get();
-    return lease != null && pod.equals(lease.getSpec().getHolderIdentity());
+    String holder = lease == null ? null : lease.getSpec().getHolderIdentity();
+    return holder != null && holder.startsWith(pod + "_");
   }
 
   private static List<String> changesBy(String token) throws IOException {
