@@ -162,15 +162,18 @@ public final class FirstMembersStep {
       case EMPTY -> List.of();
       case UPLOAD -> isAbsent ? uploadFindings(group, first.node()) : List.of();
       case BACKUP -> {
-        String failure =
+        String name = group.getStatus().restoredFrom();
+        Optional<String> failure =
             restores
                 .failure(group.getMetadata().getUid())
                 .filter(why -> isAbsent) // else it has come after all
-                .map(why -> " " + Reason.BACKUP_FAILED.sentence(why))
-                .orElse("");
-        String words =
-            Reason.RESTORING.sentence(group.getStatus().restoredFrom(), first.node()) + failure;
-        yield List.of(new Finding(ConditionType.UP_TO_DATE, false, Reason.RESTORING, words));
+                .map(why -> Reason.RESTORE_FAILED.sentence(name, first.node(), why));
+        String words = failure.orElse(Reason.RESTORING.sentence(name, first.node()));
+        Finding restoring = new Finding(ConditionType.UP_TO_DATE, false, Reason.RESTORING, words);
+        yield failure.isEmpty()
+            ? List.of(restoring)
+            : List.of(
+                restoring, new Finding(ConditionType.HEALTHY, false, Reason.RESTORE_FAILED, words));
       }
     };
   }

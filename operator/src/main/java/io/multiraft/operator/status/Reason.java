@@ -161,6 +161,9 @@ public enum Reason {
       "spec.clients needs TLS, but RaftCluster %s has spec.tls.mode Disabled: anyone who"
           + " can connect to its port can read and write the group."),
   RESTORING("Restoring", "Restoring backup %s on %s."),
+  RESTORE_FAILED(
+      "RestoreFailed",
+      "Restoring backup %s on %s. The last attempt failed and will be retried: %s."),
   WAITING_FOR_UPLOAD(
       "WaitingForUpload",
       "Waiting for data on %2$s. Send an etcd snapshot or a backup: kubectl raft import"

@@ -15,6 +15,8 @@ import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.group.model.MemberState;
 import io.multiraft.operator.observe.NodeView;
 import io.multiraft.operator.observe.Views;
+import io.multiraft.operator.status.ConditionType;
+import io.multiraft.operator.status.Finding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Proxy;
@@ -97,14 +99,15 @@ class RestoreCallsTest {
   }
 
   /** Of the group, whose first member is in this state. */
-  private String said(MemberState first) {
+  private List<Finding> findings(MemberState first) {
     GroupAssessment.Member member =
         new GroupAssessment.Member(
             GroupPlan.of(GROUP).orElseThrow().members().get(0), "demo-0", first);
-    return new FirstMembersStep(null, null, calls)
-        .originFindings(GROUP, List.of(member))
-        .get(0)
-        .message();
+    return new FirstMembersStep(null, null, calls).originFindings(GROUP, List.of(member));
+  }
+
+  private String said(MemberState first) {
+    return findings(first).get(0).message();
   }
 
   private void awaitEnd() {
@@ -149,6 +152,22 @@ class RestoreCallsTest {
     awaitEnd();
     assertThat(calls.failure("u")).isEmpty();
     assertThat(calls.refusal("u", NODE.boot())).isEmpty();
+  }
+
+  @Test
+  void aGroupIsNotHealthyWhileItsRestoreFails() {
+    restoreAgain(1);
+    assertThat(findings(new MemberState.Absent()))
+        .noneMatch(one -> one.type() == ConditionType.HEALTHY);
+    storage.add(
+        () -> {
+          throw new IOException("no such key");
+        });
+    awaitEnd();
+    assertThat(findings(new MemberState.Absent()))
+        .filteredOn(one -> one.type() == ConditionType.HEALTHY && !one.holds())
+        .extracting(Finding::message)
+        .containsExactly(said(new MemberState.Absent()));
   }
 
   @Test
