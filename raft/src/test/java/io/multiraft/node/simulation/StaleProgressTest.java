@@ -44,6 +44,26 @@ class StaleProgressTest {
     assertReportedAsCaughtUp();
   }
 
+  /** After a pause, the leader's timer fires in the turn in which the group becomes quiescent. */
+  @Test
+  void leaderThatPausesAtAnyStepBeforeQuiescenceReportsTheFinalProgress() {
+    SimulatedNode node = nodes.nodes.get(leader.status().serverId());
+    for (int steps = 0; steps < 500; steps++) {
+      nodes.write(leader);
+      long end = nodes.world.nowNanos() + 2 * ThreeNodes.ELECTION_NANOS;
+      for (int i = 0; i < steps; i++) {
+        nodes.world.step(end);
+      }
+      node.pause(ThreeNodes.ELECTION_NANOS / 3);
+      nodes.idle(50);
+      assertThat(ReplicaInspector.core(leader).isQuiescent()).isTrue();
+      assertThat(leader.status().progress())
+          .as("paused after %d steps", steps)
+          .extracting(MemberProgress::matchIndex)
+          .containsOnly(leader.status().lastIndex());
+    }
+  }
+
   private void reconnectFollowerThatIsBehind() {
     for (int other : nodes.nodes.keySet()) {
       nodes.network.cutOneWay(behind, other);

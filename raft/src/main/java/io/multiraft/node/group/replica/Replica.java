@@ -417,11 +417,10 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     if (review.hasOtherParts()) {
       inbox.forgetWorkingSet();
     }
-    review.remember(); // first: what changes below is new
-    if (core.isQuiescent() && !ticker.isQuiescent()) {
-      status.markStale(); // publish the final state: nothing updates it while the group is
-      // quiescent
+    if (review.hasBecomeQuiescent()) {
+      status.markStale(); // nothing updates it while the group is quiescent
     }
+    review.remember(); // first: what changes below is new
     if (news || status.isStale()) {
       config.update();
       updateStatus(now); // first: callers read the status next

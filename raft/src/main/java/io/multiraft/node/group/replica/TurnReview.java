@@ -33,6 +33,11 @@ final class TurnReview {
     return term != core.term() || role != core.role() || !core.config().equals(config);
   }
 
+  /** Whether the group has become quiescent since {@link #remember}. */
+  boolean hasBecomeQuiescent() {
+    return !quiescent && core.isQuiescent();
+  }
+
   /** Everything that depends on the core's state will follow now. */
   void remember() {
     config = core.config();
