@@ -46,8 +46,8 @@ final class MembershipUpdate {
   private List<ServerConfig> target = List.of();
   private long configurationIndex = UNKNOWN;
 
-  /** Those of the configuration at {@link #configurationIndex}; empty until a status shows them. */
-  private List<ServerConfig> lastMembers = List.of();
+  /** Those of the configuration at {@link #configurationIndex}. */
+  private ExpectedMembers expected = ExpectedMembers.of(List.of());
 
   private long stepStartNanos;
 
@@ -112,9 +112,9 @@ final class MembershipUpdate {
     }
     long current = status.configurationIndex();
     if (configurationIndex == current) {
-      lastMembers = status.members();
-    } else if (configurationIndex != UNKNOWN && !lastMembers.equals(status.members())) {
-      // The index alone does not tell: each election appends the same members again.
+      expected = ExpectedMembers.of(status.members());
+    } else if (configurationIndex != UNKNOWN && !expected.matches(status.members())) {
+      // The index alone does not tell: a leader also appends configurations on its own.
       fail(new MembershipException(new MembershipResult.StaleIndex(current)));
       return;
     }
@@ -157,7 +157,7 @@ final class MembershipUpdate {
             index -> {
               LOG.info("{}: {} committed at index {}", server, change, index);
               configurationIndex = index;
-              lastMembers = List.of();
+              expected = ExpectedMembers.of(status.members()).after(change);
               startStep();
               boolean removedItself =
                   change instanceof MembershipChange.Remove

@@ -133,6 +133,42 @@ class MembershipUpdatesTest {
   }
 
   @Test
+  void continuesAfterItsLeaderHasRecordedTheNodesOfMembers() throws Exception {
+    leader.servers.replaceAll((id, server) -> server.withAux(""));
+    leader.afterChange =
+        () -> {
+          leader.servers.replaceAll((id, server) -> server.withAux(server(id).aux()));
+          leader.index++;
+        };
+    await(updates.start(leader, members(1, 2, 4)));
+    assertThat(leader.servers.values()).containsExactly(server(1), server(2), server(4));
+  }
+
+  @Test
+  void continuesAfterItsLeaderHasPromotedANewJoiner() throws Exception {
+    leader.servers.put(3, server(3).asNewJoiner());
+    leader.afterChange =
+        () -> {
+          leader.servers.put(3, server(3));
+          leader.index++;
+        };
+    await(updates.start(leader, members(1, 2, 3, 4)));
+    assertThat(leader.servers.values()).hasSize(4).allMatch(ServerConfig::isVoter);
+  }
+
+  @Test
+  void failsIfSomebodyElseChangesTheMembersRightAfterAStep() {
+    leader.afterChange =
+        () -> {
+          leader.servers.put(2, server(2).withPriority(9));
+          leader.index++;
+        };
+    assertThatThrownBy(() -> await(updates.start(leader, members(1, 2))))
+        .hasCauseInstanceOf(MembershipException.class)
+        .hasMessageContaining("after another change");
+  }
+
+  @Test
   void waitsForRefusalToPassLateInCatchUp() {
     VirtualTime time = new VirtualTime();
     leader.caughtUp = false;
@@ -242,6 +278,9 @@ class MembershipUpdatesTest {
     /** A change in the log that holds up others until {@link #commit}. */
     private MembershipChange uncommitted;
 
+    /** Runs before the caller learns that its change is committed. */
+    private Runnable afterChange = () -> {};
+
     /** A term begins with an entry that repeats the configuration. */
     synchronized void winElection() {
       index++;
@@ -283,7 +322,9 @@ class MembershipUpdatesTest {
       } else {
         servers.remove(change.serverId());
       }
-      return CompletableFuture.completedFuture(++index);
+      long committed = ++index;
+      afterChange.run();
+      return CompletableFuture.completedFuture(committed);
     }
 
     @Override
