@@ -504,6 +504,9 @@ class RaftNodeTest {
     GroupMember next = leader(joined);
     assertThat(next.status().members()).extracting(ServerConfig::serverId).containsExactly(4, 5, 6);
     get(next.setMembers(after));
+    assertThatThrownBy(
+            () -> get(next.setMembers(List.of(RaftMember.of(7, before.get(0).endpoint())))))
+        .hasMessageContaining("group 1 was permanently removed from the node at");
     List<String> commands =
         get(next.server().read(machine -> ((CounterMachine) machine).commands()));
     assertThat(commands).containsExactly("a");

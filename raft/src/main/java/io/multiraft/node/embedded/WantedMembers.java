@@ -6,6 +6,7 @@ import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
+import io.multiraft.node.wire.ResultCode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +95,12 @@ final class WantedMembers {
   }
 
   private ServerConfig newMember(RaftMember member, GroupReport report) {
+    if (report.code().equals(ResultCode.REMOVED_GROUP)) {
+      throw refused(
+          Refusal.UNKNOWN_GROUP,
+          "group %d was permanently removed from the node at %s; choose another node"
+              .formatted(groupId, member.endpoint()));
+    }
     if (report.group().isEmpty()) {
       throw refused(
           Refusal.UNKNOWN_GROUP,
