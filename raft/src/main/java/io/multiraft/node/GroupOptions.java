@@ -72,7 +72,7 @@ public record GroupOptions(
   /**
    * Returns a copy for a member that joins an existing group. Add it on its node first, then to the
    * group with {@link RaftServer#addMember}. It is passive until the leader has replicated that
-   * change to it.
+   * change to it. A member that is on disk keeps its id until {@link RaftLauncher#deleteMember}.
    *
    * @param serverId an id that the group has never used
    */

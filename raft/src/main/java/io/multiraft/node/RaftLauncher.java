@@ -2,6 +2,7 @@ package io.multiraft.node;
 
 import io.multiraft.node.client.GroupReport;
 import io.multiraft.node.embedded.MembershipUpdates;
+import io.multiraft.node.embedded.RemovalCheck;
 import io.multiraft.node.group.GroupSpec;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
@@ -314,7 +315,7 @@ public final class RaftLauncher implements AutoCloseable {
 
   /**
    * Permanently removes a group from this node. Other nodes keep their members until this is called
-   * there.
+   * there. If the group may return to this node, call {@link #deleteMember} instead.
    *
    * @return completes when the removal is durable. A pending {@link #addGroup} that still waits for
    *     other nodes fails
@@ -351,6 +352,49 @@ public final class RaftLauncher implements AutoCloseable {
     return groups
         .remove(groupId, uid.get(), OptionalInt.empty())
         .thenRun(() -> factories.unregister(groupId));
+  }
+
+  /**
+   * Deletes this node's member of a group, with its data, after {@link #setMembers} has removed it
+   * or if it was never added. The group can return to this node: call {@link #addGroup} with a
+   * higher id in {@link GroupOptions#joiningAs}, and an empty {@link LogStorage} if it has one.
+   *
+   * @param members the members that the group has now; their leader must confirm the removal
+   * @return completes when the deletion is durable, or if there is no member. Fails with {@link
+   *     RefusedException} if the group may still count on the member
+   */
+  public CompletableFuture<Void> deleteMember(int groupId, List<RaftMember> members) {
+    List<RaftMember> remaining = List.copyOf(members);
+    return groups().awaitChange(groupId).thenCompose(over -> deleteIfRemoved(groupId, remaining));
+  }
+
+  private CompletableFuture<Void> deleteIfRemoved(int groupId, List<RaftMember> members) {
+    GroupManager groups = node.groups();
+    Optional<String> uid = uidOf(groupId);
+    Optional<Integer> serverId =
+        groups
+            .waiting(groupId)
+            .map(GroupSpec::joinServerId)
+            .or(() -> groups.status(groupId).map(GroupStatus::serverId));
+    if (uid.isEmpty() || serverId.isEmpty()) {
+      return groups.awaitChange(groupId); // another call may have just deleted it
+    }
+    return new RemovalCheck(groupId, serverId.get(), () -> groups.status(groupId))
+        .confirmedBy(members.stream().map(member -> askPeer(member.endpoint(), groupId)).toList())
+        .thenCompose(left -> groups.remove(groupId, uid.get(), OptionalInt.of(serverId.get())))
+        .thenRun(() -> unregisterUnusedFactory(groupId));
+  }
+
+  /** Atomic with the start of {@link #addGroup}, which may already create the next member. */
+  private void unregisterUnusedFactory(int groupId) {
+    additions.compute(
+        groupId,
+        (id, addition) -> {
+          if (addition == null && uidOf(groupId).isEmpty()) {
+            factories.unregister(groupId);
+          }
+          return addition;
+        });
   }
 
   /** Empty unless this node has the group, running or not. */

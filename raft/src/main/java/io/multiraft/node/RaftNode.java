@@ -126,6 +126,17 @@ public final class RaftNode implements AutoCloseable {
         launcher.removeGroup(groupId).thenRun(() -> members.remove(groupId)));
   }
 
+  /**
+   * Deletes this node's member after it has left its group, which can return here with a higher
+   * server id; see {@link RaftLauncher#deleteMember}.
+   *
+   * @param remaining the members that the group has now
+   */
+  public CompletableFuture<Void> deleteMember(int groupId, List<RaftMember> remaining) {
+    return callbacks.completing(
+        launcher.deleteMember(groupId, remaining).thenRun(() -> members.remove(groupId)));
+  }
+
   private boolean hasEnded() {
     return closed || failure().isPresent();
   }

@@ -516,6 +516,37 @@ class RaftNodeTest {
         .isInstanceOf(MembershipException.class);
   }
 
+  @Test
+  void groupReturnsToNodeWhoseMemberWasDeleted() throws Exception {
+    start(2);
+    List<RaftMember> first = members.subList(0, 1);
+    GroupMember leader = leader(List.of(get(nodes.get(0).addGroup(1, SUMS, first))));
+    get(leader.exactlyOnce(Duration.ofMinutes(1)).write(ADD, 5L));
+    get(nodes.get(1).addGroup(1, SUMS, first, options -> options.joiningAs(2)));
+    get(nodes.get(1).deleteMember(1, first)); // it was never added
+
+    for (int serverId : List.of(3, 4, 5)) {
+      RaftNode second = nodes.get(1);
+      GroupMember joined = get(second.addGroup(1, SUMS, first, it -> it.joiningAs(serverId)));
+      RaftMember member = RaftMember.of(serverId, members.get(1).endpoint()).withPriority(0);
+      get(leader(List.of(leader)).setMembers(List.of(first.get(0), member)));
+      assertThat(get(joined.exactlyOnce(Duration.ofMinutes(1)).write(ADD, 0L))).isEqualTo(5);
+      assertThatThrownBy(() -> get(second.deleteMember(1, first)))
+          .hasMessageContaining("confirms that server " + serverId + " has left group 1");
+
+      get(leader(List.of(leader)).setMembers(first));
+      if (serverId == 4) { // this one waits for its state machine
+        second.close();
+        nodes.set(1, node(2).start());
+      }
+      get(nodes.get(1).deleteMember(1, first));
+      get(nodes.get(1).deleteMember(1, first));
+      assertThat(nodes.get(1).groups()).isEmpty();
+    }
+    assertThatThrownBy(() -> get(nodes.get(1).addGroup(1, SUMS, first, it -> it.joiningAs(5))))
+        .hasMessageContaining("use one above 5");
+  }
+
   private static void awaitUninterruptibly(CountDownLatch latch) {
     try {
       latch.await();

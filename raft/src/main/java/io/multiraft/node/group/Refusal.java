@@ -35,7 +35,9 @@ public enum Refusal {
   /** The group keeps its log in another storage. */
   OTHER_STORAGE("other-storage"),
   /** The embedding program has already started the group. */
-  RUNS_ALREADY("runs-already");
+  RUNS_ALREADY("runs-already"),
+  /** No leader confirms that the member has left its group. */
+  STILL_NEEDED("still-needed");
 
   private final String code;
 
