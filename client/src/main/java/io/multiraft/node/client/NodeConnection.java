@@ -57,7 +57,7 @@ final class NodeConnection {
   /** A large request gets one more sweep for so many bytes: a ping cannot overtake it. */
   private static final int BYTES_PER_SWEEP = 64 << 10;
 
-  private static final int NO_GROUP = 0;
+  static final int NO_GROUP = 0;
 
   /** Netty's map looks at all neighbours of a key that it removes, so ids leave gaps. */
   private static final int ID_STEP = 2;
@@ -373,6 +373,14 @@ final class NodeConnection {
       connect();
     }
     return lost;
+  }
+
+  /** Whether the connection was lost, and nothing has needed it for a long time. */
+  boolean isAbandoned(long nowNanos) {
+    return failures > 0
+        && state == State.DISCONNECTED
+        && waiting.isEmpty()
+        && nowNanos - nextConnectNanos > Endpoints.FORGET_NANOS;
   }
 
   private static boolean isDoneOrLate(Call call, long nowNanos) {

@@ -1,8 +1,10 @@
 package io.multiraft.node.client;
 
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** The leader of a group and the requests that wait for it. Used on the client's event loop. */
@@ -28,8 +30,8 @@ final class Route {
   /** Index of the endpoint to ask next. */
   int nextEndpoint;
 
-  /** How many nodes in a row have reported that they do not have the group. */
-  int nodesWithoutGroup;
+  /** The endpoints that have reported in a row that they do not have the group. */
+  final Set<String> nodesWithoutGroup = new HashSet<>();
 
   /** How many nodes did not respond or did not know the leader since it was last found. */
   int failedLookups;

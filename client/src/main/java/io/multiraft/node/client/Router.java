@@ -36,6 +36,9 @@ final class Router {
 
   private static final int MAX_ASK_DOUBLINGS = 5;
 
+  private static final long PROBE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long PROBE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
   private final ClientConfig config;
   private final NodeTransport transport;
   private final EventLoop loop;
@@ -44,6 +47,7 @@ final class Router {
   private final IntObjectMap<Route> routes = new IntObjectHashMap<>();
   private final Map<String, NodeConnection> connections = new HashMap<>();
   private final Set<NodeConnection> unflushed = new LinkedHashSet<>();
+  private long nextProbeNanos;
   private boolean closed;
 
   Router(ClientConfig config, NodeTransport transport, EventLoop loop) {
@@ -52,6 +56,7 @@ final class Router {
     this.loop = loop;
     this.limits = new FrameLimits(config.maxFrameBytes(), FrameLimits.DEFAULT.maxEntries());
     this.endpoints = new Endpoints(config.endpoints());
+    this.nextProbeNanos = transport.nanoTime();
   }
 
   /** Queues a request for the next {@link #flush}. */
@@ -84,6 +89,7 @@ final class Router {
     if (route == null) {
       route = new Route(groupId);
       routes.put(key, route);
+      endpoints.recall(groupId);
     }
     return route;
   }
@@ -163,24 +169,32 @@ final class Router {
               @Override
               public void onReport(NodeConnection from, GroupReport report) {
                 route.lookupPending = false;
-                Router.this.onReport(route, from, report);
+                endpoints.answered(endpoint);
+                Router.this.onReport(route, endpoint, from, report);
+                probeFormerMembers();
               }
 
               @Override
               public void onFailure(String reason) {
                 route.lookupPending = false;
-                route.nodesWithoutGroup = 0;
+                route.nodesWithoutGroup.clear();
                 endpoints.failed(endpoint, transport.nanoTime());
                 lookupFailed(route, reason);
               }
             }));
   }
 
-  private void onReport(Route route, NodeConnection from, GroupReport report) {
-    report.group().ifPresent(this::addEndpoints);
+  private void onReport(Route route, String endpoint, NodeConnection from, GroupReport report) {
+    report
+        .group()
+        .ifPresent(group -> endpoints.learn(route.groupId, group.config(), report.leads()));
     Optional<NodeConnection> leader =
         report.leads() ? Optional.of(from) : report.group().flatMap(this::leader);
-    route.nodesWithoutGroup = report.group().isEmpty() ? route.nodesWithoutGroup + 1 : 0;
+    if (report.group().isEmpty()) {
+      route.nodesWithoutGroup.add(endpoint);
+    } else {
+      route.nodesWithoutGroup.clear();
+    }
     route.refused |= report.code().equals(ResultCode.FORBIDDEN);
     route.memberAnswered |= report.group().isPresent();
     if (leader.isPresent()) {
@@ -191,7 +205,7 @@ final class Router {
       }
       return;
     }
-    if (route.nodesWithoutGroup < endpoints.size()) {
+    if (!endpoints.areAllIn(route.nodesWithoutGroup)) {
       // Also after FORBIDDEN: any node without the group refuses the group's certificate.
       lookupFailed(route, from + " does not know the leader: " + report.code());
     } else if (report.code().equals(ResultCode.FORBIDDEN)) {
@@ -227,7 +241,7 @@ final class Router {
         || !leader.node().equals(route.leader.node())) {
       route.leader = leader;
     }
-    route.nodesWithoutGroup = 0;
+    route.nodesWithoutGroup.clear();
     route.failedLookups = 0;
     route.endSearch();
     for (GroupCall call = route.waiting.poll(); call != null; call = route.waiting.poll()) {
@@ -237,14 +251,38 @@ final class Router {
   }
 
   private static void failWaiting(Route route, Kind kind, String reason) {
-    route.nodesWithoutGroup = 0;
+    route.nodesWithoutGroup.clear();
     for (GroupCall call = route.waiting.poll(); call != null; call = route.waiting.poll()) {
       call.fail(kind, reason);
     }
   }
 
-  private void addEndpoints(GroupInfo group) {
-    group.config().servers().forEach(server -> endpoints.add(server.endpoint()));
+  /**
+   * Finds out which former members are gone. Called only after a node has answered, so that an
+   * outage of all nodes or of the client's network counts against none.
+   */
+  private void probeFormerMembers() {
+    long now = transport.nanoTime();
+    if (closed || now - nextProbeNanos < 0) {
+      return;
+    }
+    nextProbeNanos = now + PROBE_INTERVAL_NANOS;
+    for (String endpoint : endpoints.formerMembers(routes.values())) {
+      InfoCall.Outcome outcome =
+          new InfoCall.Outcome() {
+            @Override
+            public void onReport(NodeConnection from, GroupReport report) {
+              endpoints.answered(endpoint);
+            }
+
+            @Override
+            public void onFailure(String reason) {
+              endpoints.probeFailed(endpoint, now);
+            }
+          };
+      ask(endpoint, new InfoCall(NodeConnection.NO_GROUP, now + PROBE_TIMEOUT_NANOS, outcome));
+    }
+    scheduleFlush();
   }
 
   /** The connection to the leader that a member reports. */
@@ -277,7 +315,7 @@ final class Router {
     send(connection(endpoint), call);
   }
 
-  /** Times out late requests, and forgets the groups that are no longer used. */
+  /** Times out late requests, and forgets the groups and connections that are no longer used. */
   void sweep() {
     long now = transport.nanoTime();
     // copied, since a timeout may open a connection to another node
@@ -302,7 +340,17 @@ final class Router {
       }
     }
     unused.forEach(route -> routes.remove(key(route.groupId)));
+    dropAbandonedConnections(now);
     flush();
+  }
+
+  /** A route that still has one as its leader finds it unreachable, and searches again. */
+  private void dropAbandonedConnections(long nowNanos) {
+    for (String endpoint : List.copyOf(connections.keySet())) {
+      if (connections.get(endpoint).isAbandoned(nowNanos) && !endpoints.contains(endpoint)) {
+        connections.remove(endpoint).close();
+      }
+    }
   }
 
   void close() {

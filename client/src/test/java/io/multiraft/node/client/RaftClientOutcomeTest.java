@@ -33,6 +33,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Queue;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class RaftClientOutcomeTest {
   private static final UUID INCARNATION = new UUID(1, 2);
   private static final int NO_GROUP = 0;
+  private static final int UNKNOWN_GROUP = 6;
   private static final int FORBIDDEN_GROUP = 8;
 
   /** Its lookups are answered in turn as by a member, and as by a node without the group. */
@@ -71,6 +73,8 @@ class RaftClientOutcomeTest {
   private final AtomicInteger lookups = new AtomicInteger();
   private final AtomicInteger writes = new AtomicInteger();
   private final AtomicInteger reads = new AtomicInteger();
+  private final AtomicLong skippedNanos = new AtomicLong();
+  private final List<ServerConfig> followers = new CopyOnWriteArrayList<>();
   private final Queue<RequestFrame> held = new ArrayDeque<>();
 
   /** Reads are never answered; it is noted how many lookups came before each. */
@@ -160,7 +164,7 @@ class RaftClientOutcomeTest {
       Hello own = Hello.of(1, INCARNATION, 1, FrameLimits.DEFAULT);
       return ResponseFrame.to(request, 0, 0, 0, false).withMeta(own.toBytes());
     }
-    if (isPing(request)) {
+    if (isPing(request) || request.groupId() == UNKNOWN_GROUP) {
       return ResponseFrame.refusal(request, ResultCode.UNKNOWN_GROUP);
     }
     if (request.type() == MessageType.GROUP_INFO_REQUEST) {
@@ -170,9 +174,9 @@ class RaftClientOutcomeTest {
         return ResponseFrame.refusal(request, ResultCode.FORBIDDEN);
       }
       String endpoint = "127.0.0.1:" + server.getLocalPort();
-      ClusterConfig config =
-          ClusterConfig.initial(
-              List.of(ServerConfig.voter(1, endpoint, new NodeRef(1, INCARNATION).toAux())));
+      List<ServerConfig> servers = new ArrayList<>(followers);
+      servers.add(ServerConfig.voter(1, endpoint, new NodeRef(1, INCARNATION).toAux()));
+      ClusterConfig config = ClusterConfig.initial(servers);
       if (request.groupId() == LEADERLESS_GROUP) {
         return ResponseFrame.to(request, 1, 1, 1, false)
             .withContext(new GroupInfo(OptionalInt.empty(), config, config).toBytes());
@@ -207,21 +211,52 @@ class RaftClientOutcomeTest {
     assertThat(writes).as("each write is sent once").hasValue(2);
   }
 
+  /** Its clock is ahead by {@link #skippedNanos}. */
+  private RaftClient skippingClient(SocketTransport sockets) {
+    return RaftClient.on(
+        new ForwardingTransport(sockets) {
+          @Override
+          public long nanoTime() {
+            return super.nanoTime() + skippedNanos.get();
+          }
+        },
+        ClientConfig.of(List.of("127.0.0.1:" + server.getLocalPort()))
+            .withRequestTimeoutMillis(30_000));
+  }
+
+  private boolean skipUnlessDone(CompletableFuture<?> call) {
+    if (!call.isDone()) {
+      skippedNanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
+    }
+    return call.isDone();
+  }
+
+  @Test
+  void reportsUnknownGroupOnceAFormerMemberIsGone() throws Exception {
+    leader = request -> code(request, ResultCode.OK);
+    try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        SocketTransport sockets = new SocketTransport(1);
+        RaftClient skipping = skippingClient(sockets)) {
+      followers.add(ServerConfig.voter(2, "127.0.0.1:" + silent.getLocalPort(), ""));
+      skipping.append(7, new byte[1]).get(60, TimeUnit.SECONDS);
+      followers.clear();
+      skippedNanos.addAndGet(TimeUnit.HOURS.toNanos(1));
+      Awaitility.await()
+          .atMost(60, TimeUnit.SECONDS)
+          .untilAsserted(
+              () -> {
+                CompletableFuture<byte[]> write = skipping.append(UNKNOWN_GROUP, new byte[1]);
+                Awaitility.await().atMost(60, TimeUnit.SECONDS).until(() -> skipUnlessDone(write));
+                assertFails(write, Kind.PERMANENT);
+              });
+    }
+  }
+
   @Test
   void forgetsGroupThatItNoLongerUses() throws Exception {
     leader = request -> code(request, ResultCode.OK);
-    AtomicLong skippedNanos = new AtomicLong();
     try (SocketTransport sockets = new SocketTransport(1);
-        RaftClient skipping =
-            RaftClient.on(
-                new ForwardingTransport(sockets) {
-                  @Override
-                  public long nanoTime() {
-                    return super.nanoTime() + skippedNanos.get();
-                  }
-                },
-                ClientConfig.of(List.of("127.0.0.1:" + server.getLocalPort()))
-                    .withRequestTimeoutMillis(30_000))) {
+        RaftClient skipping = skippingClient(sockets)) {
       skipping.append(7, new byte[1]).get(60, TimeUnit.SECONDS);
       int lookupsBefore = lookups.get();
       Awaitility.await()
