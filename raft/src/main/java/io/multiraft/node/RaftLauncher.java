@@ -359,6 +359,9 @@ public final class RaftLauncher implements AutoCloseable {
    * or if it was never added. The group can return to this node: call {@link #addGroup} with a
    * higher id in {@link GroupOptions#joiningAs}, and an empty {@link LogStorage} if it has one.
    *
+   * <p>A group that has kept a NuRaft application's user context does not record former ids. Its
+   * leader can confirm a removal only while a member has a higher id than the removed one.
+   *
    * @param members the members that the group has now; their leader must confirm the removal
    * @return completes when the deletion is durable, or if there is no member. Fails with {@link
    *     RefusedException} if the group may still count on the member
