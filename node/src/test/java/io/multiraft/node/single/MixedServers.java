@@ -112,11 +112,11 @@ final class MixedServers implements AutoCloseable {
   }
 
   void add(int id, String endpoint) {
-    ask(
-        "add " + id,
-        wire -> wire.addServer(ServerConfig.of(id, endpoint)),
-        ALREADY_EXISTS,
-        () -> {});
+    add(ServerConfig.of(id, endpoint));
+  }
+
+  void add(ServerConfig server) {
+    ask("add " + server.id(), wire -> wire.addServer(server), ALREADY_EXISTS, () -> {});
   }
 
   /** Removes a server from the cluster, and stops it once all others have applied that. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.multiraft.nuraft.FaultyWay;
 import io.multiraft.nuraft.NuRaftServer;
 import io.multiraft.nuraft.Options;
+import io.multiraft.nuraft.ServerConfig;
 import io.multiraft.nuraft.Store;
 import io.multiraft.nuraft.Writes;
 import java.nio.file.Path;
@@ -200,6 +201,7 @@ class RollingChangeTest {
     }
   }
 
+  /** Only server 1 may lead: server 2 would stay leader, and writes forwarded to it are held. */
   @Test
   void stalledPeerDoesNotBlockOthers() throws Exception {
     try (FaultyWay way = new FaultyWay(SEED)) {
@@ -207,8 +209,8 @@ class RollingChangeTest {
       cluster.leader();
       NuRaftServer second = cluster.startOld(2, new Options().waitsForJoin());
       way.leadsTo(second.port());
-      cluster.add(2, way.endpoint());
-      cluster.add(3, cluster.startOld(3, new Options().waitsForJoin()).endpoint());
+      cluster.add(ServerConfig.of(2, way.endpoint()).withPriority(0));
+      cluster.add(cluster.startOld(3, new Options().waitsForJoin()).asServer().withPriority(0));
       startWriting();
       awaitWrites(20);
       way.hold(true);
