@@ -86,6 +86,7 @@ class EtcdctlTlsIT {
     TlsConfig.Provider auto = TlsConfig.Provider.AUTO;
     cluster = new TlsCluster(directory, false, PortLimits.DEFAULT, auto, auto, auto, auto);
     cluster.addGroup(1, "team-a", List.of(2, 3, 4));
+    cluster.awaitFound(1, "team-a");
     X509Bundle client = cluster.pki.client(TestPki.uri("group/default/team-a"));
     try (BackgroundProgram watch =
         new BackgroundProgram(etcdctl, connected(client, "watch", "color", "--rev=1"))) {
@@ -106,6 +107,7 @@ class EtcdctlTlsIT {
     TlsConfig.Provider auto = TlsConfig.Provider.AUTO;
     cluster = new TlsCluster(directory, false, PortLimits.DEFAULT, auto, auto, auto, auto);
     cluster.addGroup(1, "team-a", List.of(2, 3, 4));
+    cluster.awaitFound(1, "team-a");
     X509Bundle client = cluster.pki.client(TestPki.uri("group/default/team-a"));
     addReader(client, "client");
     assertThat(etcdctl(client, "get", "color").text()).isEqualTo("color\nblue\n");
@@ -148,6 +150,7 @@ class EtcdctlTlsIT {
             auto,
             auto);
     cluster.addGroup(1, "team-a", List.of(firstMember, firstMember + 1, firstMember + 2));
+    cluster.awaitFound(1, "team-a");
     X509Bundle client = cluster.pki.client(TestPki.uri("group/default/team-a"));
     X509Bundle withoutRole = cluster.pki.client();
     String noUsers =

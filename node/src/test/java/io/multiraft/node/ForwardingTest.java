@@ -82,7 +82,7 @@ class ForwardingTest {
             provider,
             provider);
     cluster.addGroup(1, "team-a", List.of(2, 3, 4));
-    putUntilDone(connect(), "found", "by node 1"); // the first search may time out when it is busy
+    cluster.awaitFound(1, "team-a");
   }
 
   @AfterEach

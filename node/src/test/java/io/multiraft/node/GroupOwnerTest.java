@@ -211,6 +211,7 @@ class GroupOwnerTest {
 
   @Test
   void forwardedCallsAreCheckedAgainstClientCertificate() throws Exception {
+    cluster.awaitFound(2, "team-a");
     put(connectTo(2, ROLE, uid("uid-1")));
     put(connectTo(2, ROLE));
     assertThatThrownBy(() -> put(connectTo(2, ROLE, uid("uid-0"))))

@@ -57,6 +57,7 @@ class NamedClientsIT {
   @BeforeEach
   void addGroup() throws Exception {
     cluster.addGroup(groupId, group, List.of(2, 3, 4));
+    cluster.awaitFound(FORWARDING, group);
   }
 
   @AfterAll

@@ -80,6 +80,7 @@ class RequestMetricsTest {
   void countsRequestsWhereTheClientIsConnected() throws Exception {
     try (TlsCluster cluster = new TlsCluster(directory, true, PortLimits.DEFAULT, PLAIN, PLAIN)) {
       cluster.addGroup(7, "team-a", List.of(2));
+      cluster.awaitFound(1, "team-a");
       assertThat(cluster.samples(1, cluster.pki))
           .as("a rate needs a first value")
           .containsEntry(requests("KV/Put", "OK"), 0.0)

@@ -1,5 +1,8 @@
 package io.multiraft.node;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import io.multiraft.node.etcd.EtcdServerConfig;
 import io.multiraft.node.etcd.forward.NodeAddresses;
@@ -28,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
 
 /**
@@ -196,6 +200,33 @@ final class TlsCluster implements AutoCloseable {
   /** Waits until every running node can read the group. */
   void awaitGroup(int groupId) {
     nodes.keySet().forEach(id -> awaitReadable(id, groupId));
+  }
+
+  /**
+   * Waits until a node knows where to forward a group's calls. Its first search also connects to
+   * the others, and may time out on a busy machine.
+   */
+  void awaitFound(int id, String group) throws Exception {
+    SSLContext tls = pki.clientContext(pki.client(TestPki.uri("group/default/" + group)));
+    String answer =
+        Awaitility.await("node " + id + " finds group " + group)
+            .atMost(60, TimeUnit.SECONDS)
+            .until(
+                () -> listMembers(id, group, tls),
+                last -> !last.contains("not every other node answered"));
+    assertThat(answer).startsWith("HTTP/1.1 200");
+  }
+
+  private String listMembers(int id, String group, SSLContext tls) throws Exception {
+    String request =
+        "POST /v3/cluster/member/list HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
+            + ("Multiraft-Group: " + group + "\r\nContent-Length: 2\r\n\r\n{}");
+    try (RawClient plain = RawClient.plain(address(id));
+        RawClient client =
+            secured.contains(id) ? plain.secure(tls, "TLSv1.3", Optional.empty()) : plain) {
+      client.send(request.getBytes(US_ASCII));
+      return new String(client.receiveAll(), US_ASCII);
+    }
   }
 
   private void awaitReadable(int id, int groupId) {

@@ -181,6 +181,7 @@ class TracingTest {
     try (TlsCluster cluster =
         new TlsCluster(directory, true, PortLimits.DEFAULT, PLAIN, PLAIN, PLAIN)) {
       addGroup(cluster);
+      cluster.awaitFound(1, "team-a");
       assertThat(write(cluster, 2, 1))
           .containsExactly(
               PUT, PUT + " > raft.propose", PUT + " > raft.commit", PUT + " > raft.apply");
