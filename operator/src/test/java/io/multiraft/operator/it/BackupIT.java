@@ -382,12 +382,7 @@ class BackupIT {
   @Test
   void dataThatArrivesAfterADeletionWithRetainMakesNoGroup() throws Exception {
     try (World world = new World()) {
-      world.startOperator();
-      world.startCluster(3);
-      restore(world, "team-a", new RestoreSource(null, null, null, null, true));
-      world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
-      awaitReason(world, "team-a", Reason.WAITING_FOR_UPLOAD);
-      RaftGroup group = world.group("team-a");
+      RaftGroup group = waitingForUploadWithRetain(world);
       deleteGroup(world, "team-a");
       assertThatThrownBy(() -> upload(world, group)).hasMessageContaining("was removed here");
     }
@@ -396,12 +391,7 @@ class BackupIT {
   @Test
   void aRestoreWhoseDataHasArrivedIsRetainedWithAllItsMembers() throws Exception {
     try (World world = new World()) {
-      world.startOperator();
-      world.startCluster(3);
-      restore(world, "team-a", new RestoreSource(null, null, null, null, true));
-      world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
-      awaitReason(world, "team-a", Reason.WAITING_FOR_UPLOAD);
-      RaftGroup group = world.group("team-a");
+      RaftGroup group = waitingForUploadWithRetain(world);
       world.stopOperator();
       upload(world, group);
       world.deleteGroup("team-a");
@@ -412,6 +402,15 @@ class BackupIT {
             .containsExactly("retained:" + group.getMetadata().getUid());
       }
     }
+  }
+
+  private static RaftGroup waitingForUploadWithRetain(World world) throws Exception {
+    world.startOperator();
+    world.startCluster(3);
+    restore(world, "team-a", new RestoreSource(null, null, null, null, true));
+    world.patchSpec(RaftGroup.class, "team-a", "{\"deletionPolicy\":\"Retain\"}");
+    awaitReason(world, "team-a", Reason.WAITING_FOR_UPLOAD);
+    return world.group("team-a");
   }
 
   private static void upload(World world, RaftGroup group) throws Exception {
