@@ -173,7 +173,7 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
     return new GroupReconciler(
         index,
         status,
-        new PreconditionPhase(index, status),
+        new PreconditionPhase(index, status, access.observer()::follows),
         new PlanningPhase(planStep(), adoptStep, formerOwners, backups, status, events),
         new MemberPhase(
             access.observer()::views, adoptStep, memberStep, membershipStep, quotaStep, counts),

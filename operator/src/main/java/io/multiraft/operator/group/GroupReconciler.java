@@ -73,6 +73,7 @@ public final class GroupReconciler implements Reconciler<RaftGroup>, Cleaner<Raf
             unlessPlanned(planning::chooseBackup),
             unlessPlanned(planning::choosePlan),
             planning::checkGroupId,
+            preconditions::awaitPods,
             members::observe,
             members::bootstrap,
             members::changeMembership,

@@ -3,18 +3,25 @@ package io.multiraft.operator.group;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.crds.UnrecognizedValues;
 import io.multiraft.operator.group.model.GroupIndex;
+import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.status.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Ends the reconcile of a group that the operator cannot look after now. */
 final class PreconditionPhase {
   private final GroupIndex index;
   private final GroupStatusStep status;
+  private final Predicate<ClusterKey> isFollowed;
 
-  PreconditionPhase(GroupIndex index, GroupStatusStep status) {
+  /**
+   * @param isFollowed whether this operator has looked at the pods of a cluster
+   */
+  PreconditionPhase(GroupIndex index, GroupStatusStep status, Predicate<ClusterKey> isFollowed) {
     this.index = index;
     this.status = status;
+    this.isFollowed = isFollowed;
   }
 
   /** A later version may have written values that this one does not know. */
@@ -45,6 +52,16 @@ final class PreconditionPhase {
           true,
           context.clusterKey(),
           context.group.getMetadata().getNamespace());
+    }
+  }
+
+  /**
+   * A new operator may come to a group before its cluster. All pods would seem gone then, in the
+   * group's status and behind its Service. Another reconcile follows when they are known.
+   */
+  void awaitPods(GroupContext context) {
+    if (!isFollowed.test(context.clusterKey())) {
+      context.end(Optional.empty());
     }
   }
 }
