@@ -22,6 +22,7 @@ public final class NodeObserver implements AutoCloseable {
   private final AdminApi api;
   private final ObjectMapper json;
   private final ObserveTimings timings;
+  private final WarmUp warmUp;
   private final ObserverListener listener;
   private final Tokens tokens;
   private final ScheduledExecutorService timer;
@@ -67,6 +68,7 @@ public final class NodeObserver implements AutoCloseable {
     this.api = api;
     this.json = json;
     this.timings = timings;
+    this.warmUp = new WarmUp(timings.longestWarmUp());
     this.tokens = tokens;
     this.listener = listener;
     this.timer =
@@ -103,7 +105,7 @@ public final class NodeObserver implements AutoCloseable {
   }
 
   private PodStream open(ClusterKey cluster, PodTarget pod) {
-    return new PodStream(cluster, pod, tokens, api, json, timings, timer, listener);
+    return new PodStream(cluster, pod, tokens, api, json, timings, warmUp, timer, listener);
   }
 
   /** Whether {@link #track} was called: before that, an empty list of views says nothing. */

@@ -18,6 +18,11 @@ public record ObserveTimings(
     Duration maxBackoff,
     Duration maxBackoffWhileNew,
     Duration lostAfter) {
+  /** The longest {@link WarmUp}, which does not count for {@link #lostAfter}. */
+  Duration longestWarmUp() {
+    return lostAfter.multipliedBy(4);
+  }
+
   public static ObserveTimings standard() {
     return new ObserveTimings(
         Duration.ofSeconds(15),

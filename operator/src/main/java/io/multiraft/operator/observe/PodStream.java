@@ -34,6 +34,7 @@ final class PodStream {
   private final AdminApi api;
   private final ObjectMapper json;
   private final ObserveTimings timings;
+  private final WarmUp warmUp;
   private final ScheduledExecutorService timer;
   private final ObserverListener listener;
 
@@ -62,6 +63,7 @@ final class PodStream {
       AdminApi api,
       ObjectMapper json,
       ObserveTimings timings,
+      WarmUp warmUp,
       ScheduledExecutorService timer,
       ObserverListener listener) {
     this.cluster = cluster;
@@ -70,6 +72,7 @@ final class PodStream {
     this.api = api;
     this.json = json;
     this.timings = timings;
+    this.warmUp = warmUp;
     this.timer = timer;
     this.listener = listener;
   }
@@ -79,6 +82,7 @@ final class PodStream {
   }
 
   synchronized void start() {
+    warmUp.begin(System.nanoTime());
     long interval = Math.max(50, timings.lostAfter().toMillis() / 4);
     watchdog = timer.scheduleWithFixedDelay(this::watch, interval, interval, TimeUnit.MILLISECONDS);
     connect();
@@ -235,6 +239,7 @@ final class PodStream {
   private void becameSynced() {
     failures = 0;
     isNew = false;
+    warmUp.end(System.nanoTime());
     boolean wasKnown = view.contact() == NodeView.Contact.SYNCED;
     view.setContact(NodeView.Contact.SYNCED);
     if (!wasKnown) {
@@ -307,7 +312,8 @@ final class PodStream {
       NodeView.Contact contact = view.contact();
       boolean away =
           contact == NodeView.Contact.CONNECTING || contact == NodeView.Contact.RECONNECTING;
-      if (away && now - notSyncedSinceNanos > timings.lostAfter().toNanos()) {
+      if (away
+          && warmUp.countedSince(notSyncedSinceNanos, now).compareTo(timings.lostAfter()) > 0) {
         view.setContact(NodeView.Contact.LOST);
         tell = true;
         log.info("{}: {} is unreachable: {}", cluster, view.podName(), view.lastFailure());
