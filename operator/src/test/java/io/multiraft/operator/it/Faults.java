@@ -19,6 +19,7 @@ import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -47,6 +48,7 @@ final class Faults implements Interceptor {
   private final List<String> calls = new ArrayList<>();
   private final List<String> forbidden = new ArrayList<>();
   private volatile boolean dead;
+  private Map<String, CompletableFuture<Void>> held = Map.of();
   private final AtomicReference<Runnable> beforeNextCall = new AtomicReference<>();
 
   /**
@@ -83,6 +85,13 @@ final class Faults implements Interceptor {
   /** The call without the namespace and the address of the node. */
   private static String kind(String call) {
     return call.replaceAll("/test-\\d+/|[0-9.:]+$", " ");
+  }
+
+  /** Requests to the API server whose path ends like this wait until they are released. */
+  static Faults holding(String path, CompletableFuture<Void> released) {
+    Faults faults = none();
+    faults.held = Map.of(path, released);
+    return faults;
   }
 
   static Faults none() {
@@ -145,6 +154,12 @@ final class Faults implements Interceptor {
 
   @Override
   public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+    held.forEach(
+        (path, released) -> {
+          if (request.uri().getPath().endsWith(path)) {
+            released.join();
+          }
+        });
     if (CHANGING.contains(request.method())) {
       Optional.ofNullable(beforeNextCall.getAndSet(null)).ifPresent(Runnable::run);
       int number = leaving(request.method() + " " + request.uri().getPath());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.BootstrapMember;
 import io.multiraft.crds.Condition;
 import io.multiraft.crds.RaftGroup;
@@ -12,6 +13,7 @@ import io.multiraft.crds.RaftGroupSpec.DeletionPolicy;
 import io.multiraft.crds.RaftGroupStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,35 @@ class GroupIT {
                 assertThat(world.condition(group, type).map(Condition::reason))
                     .as("%s of %s", type, group)
                     .contains(reason));
+  }
+
+  /** It may come to the group first, and knows no pods until it has come to the cluster. */
+  @Test
+  void newOperatorLeavesTheServiceAloneUntilItKnowsThePods() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(3);
+      world.createGroup("team-a");
+      soon().until(() -> world.isReady("team-a"));
+      world.stopOperator();
+      world.patchSpec(RaftGroup.class, "team-a", "{\"service\":{\"enabled\":true}}");
+
+      // the reconcile of a cluster reads its token before its pods
+      CompletableFuture<Void> released = new CompletableFuture<>();
+      String token = "/secrets/" + world.tokenSecret().getMetadata().getName();
+      try {
+        world.startOperator(Faults.holding(token, released));
+        String later = "metadata: {name: later}\nspec: {clusterRef: {name: none}}";
+        RaftGroup group = Serialization.unmarshal(later, RaftGroup.class);
+        world.client().resource(group).inNamespace(world.namespace()).create();
+        awaitReason(world, "later", "Ready", "ClusterNotFound"); // team-a's reconcile has begun
+        world.client().resource(world.cluster()).delete();
+        awaitReason(world, "team-a", "Ready", "ClusterNotFound"); // and has ended
+        assertThat(world.faults().calls()).noneMatch(call -> call.contains("/services/team-a"));
+      } finally {
+        released.complete(null);
+      }
+    }
   }
 
   @Test
