@@ -375,12 +375,12 @@ final class NodeConnection {
     return lost;
   }
 
-  /** Whether the connection was lost, and nothing has needed it for a long time. */
-  boolean isAbandoned(long nowNanos) {
+  /** Whether the connection was lost, and nothing has needed it since this time. */
+  boolean isAbandoned(long sinceNanos) {
     return failures > 0
         && state == State.DISCONNECTED
         && waiting.isEmpty()
-        && nowNanos - nextConnectNanos > Endpoints.FORGET_NANOS;
+        && sinceNanos - nextConnectNanos > 0;
   }
 
   private static boolean isDoneOrLate(Call call, long nowNanos) {

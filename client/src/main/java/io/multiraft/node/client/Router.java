@@ -346,8 +346,9 @@ final class Router {
 
   /** A route that still has one as its leader finds it unreachable, and searches again. */
   private void dropAbandonedConnections(long nowNanos) {
+    long since = nowNanos - Endpoints.FORGET_NANOS;
     for (String endpoint : List.copyOf(connections.keySet())) {
-      if (connections.get(endpoint).isAbandoned(nowNanos) && !endpoints.contains(endpoint)) {
+      if (connections.get(endpoint).isAbandoned(since) && !endpoints.contains(endpoint)) {
         connections.remove(endpoint).close();
       }
     }
