@@ -13,7 +13,6 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
-import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.tls.TlsConfig;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufAllocatorMetricProvider;
@@ -92,8 +91,9 @@ class PortFuzzTest {
 
   @BeforeEach
   void start() throws Exception {
-    // accepts frames both with and without TLS, so that both are tested
-    cluster = new TlsCluster(directory, true, PortLimits.DEFAULT, null, TlsConfig.Provider.AUTO);
+    // Accepts frames both with and without TLS, so that both are tested. A search for a damaged
+    // group name would leave connections between the nodes, which would count as leaked.
+    cluster = TlsCluster.withoutForwarding(directory, true, null, TlsConfig.Provider.AUTO);
     for (int node = PLAIN; node <= SECURED; node++) {
       cluster.addGroup(BYSTANDERS_GROUP, "team-a", List.of(node));
       for (int target = 1; target <= TARGETS; target++) {

@@ -47,6 +47,7 @@ final class TlsCluster implements AutoCloseable {
   private final boolean plaintextPeers;
   private final PortLimits limits;
   private final UnaryOperator<EtcdServerConfig> etcd;
+  private final boolean forwards;
   private final Set<Integer> secured = new HashSet<>();
   private final Map<Integer, Integer> ports = new TreeMap<>();
   private final Map<Integer, MultiraftNode> nodes = new TreeMap<>();
@@ -69,6 +70,18 @@ final class TlsCluster implements AutoCloseable {
       PortLimits limits,
       TlsConfig.Provider... providers)
       throws Exception {
+    this(true, etcd, directory, plaintextPeers, limits, providers);
+  }
+
+  private TlsCluster(
+      boolean forwards,
+      UnaryOperator<EtcdServerConfig> etcd,
+      Path directory,
+      boolean plaintextPeers,
+      PortLimits limits,
+      TlsConfig.Provider... providers)
+      throws Exception {
+    this.forwards = forwards;
     this.etcd = etcd;
     this.directory = directory;
     this.plaintextPeers = plaintextPeers;
@@ -81,6 +94,13 @@ final class TlsCluster implements AutoCloseable {
       pki.mount(tlsDirectory(id), pki.node(id));
       start(id, providers[id - 1]);
     }
+  }
+
+  /** Starts nodes that do not ask each other for groups of which they have no member. */
+  static TlsCluster withoutForwarding(
+      Path directory, boolean plaintextPeers, TlsConfig.Provider... providers) throws Exception {
+    return new TlsCluster(
+        false, UnaryOperator.identity(), directory, plaintextPeers, PortLimits.DEFAULT, providers);
   }
 
   Path tlsDirectory(int id) {
@@ -117,7 +137,9 @@ final class TlsCluster implements AutoCloseable {
             limits);
     ServerServices services = new ServerServices();
     NodeAddresses others =
-        NodeAddresses.of(ports.values().stream().map(port -> "127.0.0.1:" + port).toList());
+        forwards
+            ? NodeAddresses.of(ports.values().stream().map(port -> "127.0.0.1:" + port).toList())
+            : NodeAddresses.NONE;
     Protocols protocols =
         services.protocols(config, etcd.apply(EtcdProtocol.defaultConfig(config)), others);
     MultiraftNode node =
