@@ -5,6 +5,7 @@ import io.multiraft.node.client.GroupReport;
 import io.multiraft.node.group.Refusal;
 import io.multiraft.node.group.RefusedException;
 import io.multiraft.node.raft.ClusterConfig;
+import io.multiraft.node.runtime.GroupReports;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,21 +40,13 @@ public final class RemovalCheck {
               "the server id of the member of group %d is lost, so its removal cannot be confirmed"
                   .formatted(groupId)));
     }
-    CompletableFuture<Void> confirmed = new CompletableFuture<>();
-    CompletableFuture<?>[] checked =
-        reports.stream()
-            .map(report -> report.thenAccept(said -> check(said, confirmed)))
-            .toArray(CompletableFuture[]::new);
-    CompletableFuture.allOf(checked)
-        .whenComplete((all, noAnswer) -> confirmed.completeExceptionally(unconfirmed()));
-    return confirmed;
+    return GroupReports.first(reports, this::confirms, noAnswer -> unconfirmed())
+        .thenAccept(report -> {});
   }
 
-  private void check(GroupReport report, CompletableFuture<Void> confirmed) {
+  private boolean confirms(GroupReport report) {
     boolean otherLeads = report.leads() && report.serverId().orElse(serverId) != serverId;
-    if (otherLeads && report.group().filter(group -> hasLeft(group.config())).isPresent()) {
-      confirmed.complete(null);
-    }
+    return otherLeads && report.group().filter(group -> hasLeft(group.config())).isPresent();
   }
 
   /** A deposed leader may not know that the member was added: then it has not used its id. */

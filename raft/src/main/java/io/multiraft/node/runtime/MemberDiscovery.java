@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 
 /**
  * Finds the node ids of the members that start a group. Waits until every node has answered, and
@@ -66,32 +65,21 @@ public final class MemberDiscovery {
   /** Returns the members of an existing group, as reported by the first node that has it. */
   public static CompletableFuture<List<ServerConfig>> members(
       int groupId, List<CompletableFuture<GroupReport>> reports) {
-    CompletableFuture<List<ServerConfig>> found = new CompletableFuture<>();
-    Consumer<GroupReport> check =
-        said -> said.group().ifPresent(group -> completeWith(found, groupId, group.config()));
-    // waits for the checks, not the reports: dependents of a future run in any order
-    CompletableFuture.allOf(
-            reports.stream()
-                .map(report -> report.thenAccept(check))
-                .toArray(CompletableFuture[]::new))
-        .whenComplete(
-            (all, failure) ->
-                found.completeExceptionally( // no effect if a node has reported the group
-                    refusal(Refusal.UNKNOWN_GROUP, whyNotFound(groupId, failure))));
-    return found;
+    return GroupReports.first(
+            reports,
+            report -> report.group().isPresent(),
+            failure -> refusal(Refusal.UNKNOWN_GROUP, whyNotFound(groupId, failure)))
+        .thenApply(report -> servers(groupId, report.group().orElseThrow().config()));
   }
 
-  private static void completeWith(
-      CompletableFuture<List<ServerConfig>> found, int groupId, ClusterConfig config) {
+  private static List<ServerConfig> servers(int groupId, ClusterConfig config) {
     if (config.hasNuRaftServer()) {
-      found.completeExceptionally(
-          new IllegalArgumentException(
-              ("group %d still has NuRaft servers. Replace them before it moves to a shared port;"
-                      + " on a port of its own, join with an empty list of members")
-                  .formatted(groupId)));
-    } else {
-      found.complete(config.servers());
+      throw new IllegalArgumentException(
+          ("group %d still has NuRaft servers. Replace them before it moves to a shared port;"
+                  + " on a port of its own, join with an empty list of members")
+              .formatted(groupId));
     }
+    return config.servers();
   }
 
   /**
