@@ -134,14 +134,13 @@ final class AdoptStep {
     if (unclaimed.isEmpty()) {
       return false;
     }
-    boolean mustWait =
-        cluster.getSpec().tls().mode() == ClusterTls.Mode.Operator
-            && formerUidLeftOpen(key, uid, unclaimed.values(), views)
-                .filter(former -> !withdraw(key, former))
-                .isPresent();
-    if (!mustWait) {
-      unclaimed.forEach((view, found) -> owners.change(key, view, found, uid));
+    if (cluster.getSpec().tls().mode() == ClusterTls.Mode.Operator) {
+      Optional<String> former = formerUidLeftOpen(key, uid, unclaimed.values(), views);
+      if (former.isPresent() && !withdraw(key, former.get())) {
+        return true;
+      }
     }
+    unclaimed.forEach((view, found) -> owners.change(key, view, found, uid));
     return true;
   }
 
