@@ -92,8 +92,9 @@ class PortFuzzTest {
   @BeforeEach
   void start() throws Exception {
     // Accepts frames both with and without TLS, so that both are tested. A search for a damaged
-    // group name would leave connections between the nodes, which would count as leaked.
-    cluster = TlsCluster.withoutForwarding(directory, true, null, TlsConfig.Provider.AUTO);
+    // group name would leave connections between the nodes, which would count as leaked, and a
+    // random frame can name any host as a member.
+    cluster = TlsCluster.isolated(directory, true, null, TlsConfig.Provider.AUTO);
     for (int node = PLAIN; node <= SECURED; node++) {
       cluster.addGroup(BYSTANDERS_GROUP, "team-a", List.of(node));
       for (int target = 1; target <= TARGETS; target++) {

@@ -8,6 +8,9 @@ import io.multiraft.node.etcd.EtcdServerConfig;
 import io.multiraft.node.etcd.forward.NodeAddresses;
 import io.multiraft.node.group.AddResult;
 import io.multiraft.node.group.GroupSpec;
+import io.multiraft.node.log.file.NioFileLayer;
+import io.multiraft.node.port.ForwardingTransport;
+import io.multiraft.node.port.NodeTransport;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.TrustedProxies;
 import io.multiraft.node.port.tls.TlsConfig;
@@ -17,8 +20,14 @@ import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.runtime.MultiraftNode;
 import io.multiraft.node.runtime.NodeServices;
+import io.multiraft.node.runtime.NodeThreads;
 import io.multiraft.node.runtime.PortServiceProvider.Protocols;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +56,7 @@ final class TlsCluster implements AutoCloseable {
   private final boolean plaintextPeers;
   private final PortLimits limits;
   private final UnaryOperator<EtcdServerConfig> etcd;
-  private final boolean forwards;
+  private final boolean connected;
   private final Set<Integer> secured = new HashSet<>();
   private final Map<Integer, Integer> ports = new TreeMap<>();
   private final Map<Integer, MultiraftNode> nodes = new TreeMap<>();
@@ -74,14 +83,14 @@ final class TlsCluster implements AutoCloseable {
   }
 
   private TlsCluster(
-      boolean forwards,
+      boolean connected,
       UnaryOperator<EtcdServerConfig> etcd,
       Path directory,
       boolean plaintextPeers,
       PortLimits limits,
       TlsConfig.Provider... providers)
       throws Exception {
-    this.forwards = forwards;
+    this.connected = connected;
     this.etcd = etcd;
     this.directory = directory;
     this.plaintextPeers = plaintextPeers;
@@ -96,8 +105,8 @@ final class TlsCluster implements AutoCloseable {
     }
   }
 
-  /** Starts nodes that do not ask each other for groups of which they have no member. */
-  static TlsCluster withoutForwarding(
+  /** Starts nodes that open no connections, neither to each other nor to a member's address. */
+  static TlsCluster isolated(
       Path directory, boolean plaintextPeers, TlsConfig.Provider... providers) throws Exception {
     return new TlsCluster(
         false, UnaryOperator.identity(), directory, plaintextPeers, PortLimits.DEFAULT, providers);
@@ -137,16 +146,33 @@ final class TlsCluster implements AutoCloseable {
             limits);
     ServerServices services = new ServerServices();
     NodeAddresses others =
-        forwards
+        connected
             ? NodeAddresses.of(ports.values().stream().map(port -> "127.0.0.1:" + port).toList())
             : NodeAddresses.NONE;
     Protocols protocols =
         services.protocols(config, etcd.apply(EtcdProtocol.defaultConfig(config)), others);
     MultiraftNode node =
-        MultiraftNode.start(config, services.keyValueStores(), NodeServices.of(protocols));
+        MultiraftNode.start(
+            config,
+            services.keyValueStores(),
+            NodeServices.of(protocols),
+            NodeThreads.named(),
+            MultiraftNode::halt,
+            new NioFileLayer(),
+            sockets -> connected ? sockets : unreachable(sockets));
     meters.put(id, protocols.meters());
     nodes.put(id, node);
     refs.put(id, node.self());
+  }
+
+  private static NodeTransport unreachable(NodeTransport sockets) {
+    return new ForwardingTransport(sockets) {
+      @Override
+      public Future<Channel> connect(
+          EventLoop loop, String host, int port, ChannelHandler initializer) {
+        return loop.newFailedFuture(new ConnectException("this node is isolated"));
+      }
+    };
   }
 
   void stop(int id) {
