@@ -158,10 +158,13 @@ final class Router {
 
   private void ask(Route route) {
     String endpoint = endpoints.next(route, transport.nanoTime());
-    int doublings = Math.min(MAX_ASK_DOUBLINGS, route.failedLookups / endpoints.size());
+    NodeConnection connection = connection(endpoint);
+    // Connecting goes on after a timeout, so only a connected node needs more time.
+    int rounds = connection.node().isPresent() ? route.failedLookups / endpoints.size() : 0;
+    int doublings = Math.min(MAX_ASK_DOUBLINGS, rounds);
     long deadline = transport.nanoTime() + (MIN_ASK_TIMEOUT_NANOS << doublings);
     send(
-        connection(endpoint),
+        connection,
         new InfoCall(
             route.groupId,
             deadline,
