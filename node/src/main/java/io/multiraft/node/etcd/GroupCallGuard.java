@@ -55,8 +55,8 @@ final class GroupCallGuard implements ServerInterceptor {
     if (!call.checkAccess()) {
       return new ServerCall.Listener<>() {};
     }
-    activeCalls.add(call);
     ServerCall.Listener<Q> listener = next.startCall(call, headers);
+    activeCalls.add(call); // not before: without a listener, nothing would remove it
     return call.new GuardedListener(listener);
   }
 

@@ -1,6 +1,7 @@
 package io.multiraft.node.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.google.protobuf.ByteString;
 import io.etcd.jetcd.api.AuthDisableRequest;
@@ -58,6 +59,7 @@ class GroupCallGuardTest {
     private ServerCall<Q, R> guarded;
     private ServerCall.Listener<Q> listener;
     private boolean executed;
+    private boolean failsToStart;
 
     RecordedCall(MethodDescriptor<Q, R> method) {
       this.method = method;
@@ -84,6 +86,9 @@ class GroupCallGuardTest {
     }
 
     private ServerCall.Listener<Q> serve(ServerCall<Q, R> call) {
+      if (failsToStart) {
+        throw new IllegalStateException();
+      }
       guarded = call;
       return new ServerCall.Listener<>() {
         @Override
@@ -154,6 +159,17 @@ class GroupCallGuardTest {
     assertThat(watch.status).isEqualTo(GrpcStatus.STOPPED);
     write.respond(PutResponse.getDefaultInstance());
     assertThat(write.status.getCode()).isEqualTo(Status.Code.OK);
+  }
+
+  @Test
+  void forgetsCallThatFailsToStart() {
+    var call = new RecordedCall<>(WatchGrpc.getWatchMethod());
+    call.failsToStart = true;
+    assertThatIllegalStateException()
+        .isThrownBy(() -> call.send(WatchRequest.getDefaultInstance()));
+    disableAuth();
+    guard.closeRevokedCalls();
+    assertThat(call.status).isNull();
   }
 
   @Test

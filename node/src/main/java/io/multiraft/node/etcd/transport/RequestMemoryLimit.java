@@ -79,17 +79,21 @@ public final class RequestMemoryLimit {
       call.close(FULL, new Metadata());
       return new ServerCall.Listener<>() {};
     }
+    ServerCall.Listener<Q> listener;
+    try {
+      listener =
+          method.getType().clientSendsOneMessage()
+              ? next.startCall(call, headers)
+              : Contexts.interceptCall(
+                  Context.current().withValue(CURRENT, this), call, headers, next);
+    } catch (RuntimeException | Error e) {
+      release(callBytes); // no listener hears of the call's end
+      throw e;
+    }
     if (!isShort) {
       streams.longCallStarted();
     }
-    return new Call<>(
-        call,
-        method.getType().clientSendsOneMessage()
-            ? next.startCall(call, headers)
-            : Contexts.interceptCall(
-                Context.current().withValue(CURRENT, this), call, headers, next),
-        callBytes,
-        isShort);
+    return new Call<>(call, listener, callBytes, isShort);
   }
 
   /** Reserves memory if there is enough; it must be released later. */
