@@ -2,17 +2,22 @@ package io.multiraft.operator.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.multiraft.operator.admin.AdminApi;
 import io.multiraft.operator.admin.NodeAddress;
 import io.multiraft.operator.admin.NodeDocument;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,8 +68,12 @@ class PodStreamTest {
     observer.close();
   }
 
+  private static PodTarget target(String pod) {
+    return new PodTarget(pod, new NodeAddress("127.0.0.1", 2379));
+  }
+
   private NodeView follow(String pod) {
-    observer.track(CLUSTER, List.of(new PodTarget(pod, new NodeAddress("127.0.0.1", 2379))));
+    observer.track(CLUSTER, List.of(target(pod)));
     return observer.view(CLUSTER, pod);
   }
 
@@ -90,6 +99,51 @@ class PodStreamTest {
     second.send("synced", 2, "");
     assertThat(view.isSynced()).isTrue();
     assertThat(view.groups()).isEmpty();
+  }
+
+  /** Any silence that counts is too long here, and the test runs the watchdog. */
+  @Test
+  void silenceCountsOnlyOnceAnotherNodeHasAnswered() throws Exception {
+    Duration day = Duration.ofDays(1);
+    List<Runnable> watchdogs = new ArrayList<>();
+    ScheduledExecutorService timer =
+        (ScheduledExecutorService)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ScheduledExecutorService.class},
+                (proxy, method, arguments) -> {
+                  if (method.getName().equals("scheduleWithFixedDelay")) {
+                    watchdogs.add((Runnable) arguments[0]);
+                  }
+                  return null;
+                });
+    WarmUp warmUp = new WarmUp(day);
+    Supplier<NodeView> start =
+        () -> {
+          PodStream stream =
+              new PodStream(
+                  CLUSTER,
+                  target("demo-0"),
+                  NodeObserver.Tokens.of(cluster -> "secret"),
+                  api(),
+                  new ObjectMapper(),
+                  new ObserveTimings(day, day, day, day, Duration.ZERO),
+                  warmUp,
+                  timer,
+                  Views.NO_LISTENER);
+          stream.start();
+          return stream.view();
+        };
+    start.get();
+    NodeView silent = start.get();
+    Watch other = startNext(1);
+
+    watchdogs.forEach(Runnable::run);
+    assertThat(silent.contact()).isEqualTo(NodeView.Contact.CONNECTING);
+
+    other.send("synced", 1, "");
+    watchdogs.forEach(Runnable::run);
+    assertThat(silent.contact()).isEqualTo(NodeView.Contact.LOST);
   }
 
   /** A pod on a lost machine keeps its address in its status, and another pod may get it. */

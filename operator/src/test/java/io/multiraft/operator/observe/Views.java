@@ -9,6 +9,15 @@ import java.util.List;
 
 /** Makes what is known about nodes, for tests of who decides on it. */
 public final class Views {
+  static final ObserverListener NO_LISTENER =
+      new ObserverListener() {
+        @Override
+        public void groupChanged(ClusterKey cluster, String namespace, String name) {}
+
+        @Override
+        public void nodeChanged(ClusterKey cluster) {}
+      };
+
   private Views() {}
 
   /** Of nodes whose changes nobody waits for; to be closed. */
@@ -18,13 +27,7 @@ public final class Views {
         new ObjectMapper(),
         ObserveTimings.standard(),
         NodeObserver.Tokens.of(cluster -> token),
-        new ObserverListener() {
-          @Override
-          public void groupChanged(ClusterKey cluster, String namespace, String name) {}
-
-          @Override
-          public void nodeChanged(ClusterKey cluster) {}
-        });
+        NO_LISTENER);
   }
 
   /** Of a node that shows these groups: pod {@code demo-N} runs node N + 1. */
