@@ -359,6 +359,9 @@ public final class RaftLauncher implements AutoCloseable {
    * or if it was never added. The group can return to this node: call {@link #addGroup} with a
    * higher id in {@link GroupOptions#joiningAs}, and an empty {@link LogStorage} if it has one.
    *
+   * <p>A member that was never added must be running, to show that it is empty. After a restart of
+   * the node, call {@link #addGroup} first.
+   *
    * <p>A group that has kept a NuRaft application's user context does not record former ids. Its
    * leader can confirm a removal only while a member has a higher id than the removed one.
    *

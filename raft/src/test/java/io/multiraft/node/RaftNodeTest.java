@@ -523,7 +523,12 @@ class RaftNodeTest {
     GroupMember leader = leader(List.of(get(nodes.get(0).addGroup(1, SUMS, first))));
     get(leader.exactlyOnce(Duration.ofMinutes(1)).write(ADD, 5L));
     get(nodes.get(1).addGroup(1, SUMS, first, options -> options.joiningAs(2)));
-    get(nodes.get(1).deleteMember(1, first)); // it was never added
+    nodes.get(1).close();
+    nodes.set(1, node(2).start());
+    assertThatThrownBy(() -> get(nodes.get(1).deleteMember(1, first)))
+        .hasMessageContaining("if it was never added, start it with addGroup first");
+    get(nodes.get(1).addGroup(1, SUMS, first, options -> options.joiningAs(2)));
+    get(nodes.get(1).deleteMember(1, first));
 
     for (int serverId : List.of(3, 4, 5)) {
       RaftNode second = nodes.get(1);

@@ -64,10 +64,12 @@ public final class RemovalCheck {
   }
 
   private RefusedException unconfirmed() {
+    String hint =
+        status.get().isEmpty() ? "; if it was never added, start it with addGroup first" : "";
     return new RefusedException(
         Refusal.STILL_NEEDED,
         ("no leader among the given members confirms that server %d has left group %d;"
-                + " remove it with setMembers, or try again once they have a leader")
-            .formatted(serverId, groupId));
+                + " remove it with setMembers, or try again once they have a leader%s")
+            .formatted(serverId, groupId, hint));
   }
 }
