@@ -21,6 +21,7 @@ import io.multiraft.operator.observe.NodeView;
 import io.multiraft.operator.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -42,6 +43,11 @@ import java.util.concurrent.TimeUnit;
  */
 public final class BackupRun {
   private static final Duration LONGEST = Duration.ofHours(1);
+
+  /** For a new operator to connect to the nodes; it never does if their RaftCluster is missing. */
+  private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(30);
+
+  private static final long LOOK_AGAIN_MILLIS = 100;
 
   /** Each may take minutes to fail. */
   private static final int MAX_ASKED_MEMBERS = 3;
@@ -255,6 +261,25 @@ public final class BackupRun {
         .filter(group -> !group.isMarkedForDeletion());
   }
 
+  /** A backup that came due while no operator ran begins before anything is known of the nodes. */
+  private void awaitFirstContact(ClusterKey cluster) throws InterruptedIOException {
+    long deadlineNanos = System.nanoTime() + LONGEST_CONNECTING.toNanos();
+    try {
+      while (isConnecting(cluster) && System.nanoTime() - deadlineNanos < 0) {
+        Thread.sleep(LOOK_AGAIN_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the operator is stopping");
+    }
+  }
+
+  private boolean isConnecting(ClusterKey cluster) {
+    return !access.observer().follows(cluster)
+        || access.observer().views(cluster).stream()
+            .anyMatch(view -> view.contact() == NodeView.Contact.CONNECTING);
+  }
+
   /**
    * Asks one member after the other, since the disk of one may be too full for a snapshot.
    * Followers come first: the leader has enough to do.
@@ -263,6 +288,9 @@ public final class BackupRun {
     ClusterKey cluster = GroupPlan.cluster(group);
     Integer id = group.getStatus() == null ? null : group.getStatus().groupId();
     String uid = group.getMetadata().getUid();
+    if (id != null) {
+      awaitFirstContact(cluster);
+    }
     record Seat(NodeView view, GroupDocument document) {}
     List<NodeView> views = access.observer().views(cluster);
     Set<String> oldDisks = NodeView.refused(views);

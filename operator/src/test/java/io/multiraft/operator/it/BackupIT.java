@@ -33,6 +33,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -312,6 +313,33 @@ class BackupIT {
       soon().until(() -> world.reviveWhenDead() && world.isReady("copy"));
       assertThat(faults.isDead()).isTrue();
       assertThat(awaitLast(world, "second")).isEqualTo(last);
+    }
+  }
+
+  /** As after an outage of the API server, which ends the operator. */
+  @Test
+  void aBackupThatIsDueAtTheOperatorsStartWaitsForTheNodes() throws Exception {
+    try (World world = new World().backupVolume(volume)) {
+      world.startOperator();
+      world.startCluster(3);
+      world.createGroup("team-a");
+      soon().until(() -> world.isReady("team-a"));
+      world.stopOperator();
+      backUp(world, "once", "team-a", null);
+      var backup =
+          world
+              .client()
+              .resources(RaftBackup.class)
+              .inNamespace(world.namespace())
+              .withName("once");
+
+      CompletableFuture<Void> mayConnect = new CompletableFuture<>();
+      world.startOperator(Faults.holding("/secrets/demo-token", mayConnect));
+      soon().until(() -> backup.get().getStatus() != null);
+      mayConnect.complete(null);
+
+      awaitLast(world, "once");
+      assertThat(world.eventsAbout("once")).noneMatch(event -> event.getType().equals("Warning"));
     }
   }
 
