@@ -110,13 +110,16 @@ public final class Main implements Callable<Integer> {
 
   @Option(
       names = "--api-server-timeout-seconds",
-      defaultValue = "${env:MULTIRAFT_API_SERVER_TIMEOUT_SECONDS:-60}",
+      defaultValue = "${env:MULTIRAFT_API_SERVER_TIMEOUT_SECONDS}",
       description =
-          "The process exits if the API server does not answer for this long "
-              + "(MULTIRAFT_API_SERVER_TIMEOUT_SECONDS).")
-  private int apiServerTimeoutSeconds;
+          "The process exits if the API server does not answer for this long; 60, or 900 with"
+              + " leader election (MULTIRAFT_API_SERVER_TIMEOUT_SECONDS).")
+  private Integer apiServerTimeoutSeconds;
 
   private volatile boolean gaveUp;
+
+  /** Null until it has been started. */
+  private volatile MultiraftOperator started;
 
   /** Exits with 0 after a signal, with 1 on a failure, with 2 on invalid options. */
   public static void main(String[] arguments) {
@@ -145,15 +148,39 @@ public final class Main implements Callable<Integer> {
       return 2;
     }
     ApiServerWatch apiServer =
-        new ApiServerWatch(
-            client, Duration.ofSeconds(apiServerTimeoutSeconds), Duration.ofSeconds(5));
-    if (!apiServer.awaitAnswer()) {
+        new ApiServerWatch(client, apiServerTimeout(lease.isPresent()), Duration.ofSeconds(5));
+    // Probes are answered from here on: a restart does not help while the API server is away.
+    try (HealthServer health = health(metrics)) {
+      log.info("Starting: serving probes and metrics on port {}", health.port());
+      if (apiServer.awaitAnswer()) {
+        run(client, lease, apiServer, metrics);
+      }
       return 1;
     }
+  }
+
+  /**
+   * Kubernetes waits longer and longer, up to five minutes, before it restarts a container that has
+   * run for less than ten. The lease ends a working operator sooner in any case.
+   */
+  private Duration apiServerTimeout(boolean hasLease) {
+    if (apiServerTimeoutSeconds != null) {
+      return Duration.ofSeconds(apiServerTimeoutSeconds);
+    }
+    return Duration.ofMinutes(hasLease ? 15 : 1);
+  }
+
+  /** Returns when the operator cannot go on. */
+  private void run(
+      KubernetesClient client,
+      Optional<LeaderLease> lease,
+      ApiServerWatch apiServer,
+      PrometheusMeterRegistry metrics)
+      throws InterruptedException {
     WatchedNamespaces namespaces = new WatchedNamespaces(client, namespaces());
     Optional<Set<String>> watched = namespaces.allowed();
     if (watched.isEmpty()) {
-      return 1;
+      return;
     }
     ObjectMapper json = new ObjectMapper();
     MultiraftOperator operator =
@@ -167,28 +194,25 @@ public final class Main implements Callable<Integer> {
             json,
             lease.map(one -> one.configuration(client)),
             new OperatorMetrics(metrics));
-    try (HealthServer health = health(operator, metrics)) {
-      Runtime.getRuntime()
-          .addShutdownHook(
-              new Thread(
-                  () -> {
-                    boolean isStopped = !gaveUp;
-                    lease.ifPresent(LeaderLease::stopping);
-                    operator.close();
-                    if (isStopped) {
-                      Runtime.getRuntime().halt(0); // the JVM's own exit code is that of a failure
-                    }
-                  },
-                  "shutdown"));
-      lease.ifPresent(LeaderLease::watch);
-      operator.start();
-      log.info(
-          "Operator started: watching {}, serving probes and metrics on port {}",
-          watched.get().isEmpty() ? "all namespaces" : String.join(",", watched.get()),
-          health.port());
-      apiServer.awaitSilenceOr(namespaces::isOutdated);
-      return 1;
-    }
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  boolean isStopped = !gaveUp;
+                  lease.ifPresent(LeaderLease::stopping);
+                  operator.close();
+                  if (isStopped) {
+                    Runtime.getRuntime().halt(0); // the JVM's own exit code is that of a failure
+                  }
+                },
+                "shutdown"));
+    lease.ifPresent(LeaderLease::watch);
+    operator.start();
+    started = operator;
+    log.info(
+        "Operator started: watching {}",
+        watched.get().isEmpty() ? "all namespaces" : String.join(",", watched.get()));
+    apiServer.awaitSilenceOr(namespaces::isOutdated);
   }
 
   private Set<String> namespaces() {
@@ -225,13 +249,12 @@ public final class Main implements Callable<Integer> {
     }
   }
 
-  private HealthServer health(MultiraftOperator operator, PrometheusMeterRegistry metrics)
-      throws IOException {
+  private HealthServer health(PrometheusMeterRegistry metrics) throws IOException {
     // Before the start, and while another operator leads, there is nothing that could be unhealthy.
     return new HealthServer(
         healthPort,
-        () -> !operator.isStarted() || operator.isHealthy(),
-        operator::isStarted,
+        () -> started == null || !started.isStarted() || started.isHealthy(),
+        () -> started != null && started.isStarted(),
         metrics);
   }
 

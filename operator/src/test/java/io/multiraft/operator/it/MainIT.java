@@ -138,12 +138,25 @@ class MainIT {
     return new OperatorProcess(directory, "operator", kubeConfig, "--watch-namespace", namespaces);
   }
 
+  /** Else Kubernetes restarts it, later each time, and it is not there when the API server is. */
+  @Test
+  void isAliveButNotReadyWhileItWaitsForTheApiServer() throws Exception {
+    try (OperatorProcess operator =
+        new OperatorProcess(directory, "operator", nowhere(), "--leader-election-namespace", "a")) {
+      soon().failFast(() -> !operator.process().isAlive()).until(() -> operator.passes("/livez"));
+      assertThat(operator.passes("/readyz")).isFalse();
+    }
+  }
+
+  private static String nowhere() throws IOException {
+    return ApiServer.get().kubeConfig().replaceAll("https://127.0.0.1:\\d+", "https://127.0.0.1:1");
+  }
+
   @Test
   void saysWhenThereIsNoApiServer() throws Exception {
-    String nowhere =
-        ApiServer.get().kubeConfig().replaceAll("https://127.0.0.1:\\d+", "https://127.0.0.1:1");
     try (OperatorProcess operator =
-        new OperatorProcess(directory, "operator", nowhere, "--api-server-timeout-seconds", "1")) {
+        new OperatorProcess(
+            directory, "operator", nowhere(), "--api-server-timeout-seconds", "1")) {
       assertThat(operator.process().waitFor(120, TimeUnit.SECONDS)).isTrue();
       assertThat(operator.process().exitValue()).isEqualTo(1);
       assertThat(operator.log()).contains("has not answered for 1 s; exiting");

@@ -56,10 +56,12 @@ final class OperatorProcess implements AutoCloseable {
 
   /** Whether Kubernetes would call its pod ready and let it live. */
   boolean isReady() throws IOException, InterruptedException {
+    return passes("/readyz") && passes("/livez");
+  }
+
+  boolean passes(String probe) throws IOException, InterruptedException {
     Matcher port = HEALTH_PORT.matcher(log());
-    return port.find()
-        && status(port.group(1), "/readyz") == 200
-        && status(port.group(1), "/livez") == 200;
+    return port.find() && status(port.group(1), probe) == 200;
   }
 
   private static int status(String port, String path) throws InterruptedException {
