@@ -75,7 +75,7 @@ public final class MultiraftOperator implements AutoCloseable {
         new NodeObserver(
             api, json, config.timings().observation(), components.tokens(), new Connections());
     NodeAccess access = new NodeAccess(api, observer, components.tokens()::token);
-    this.backups = new BackupModule(client, config.backups(), access, events);
+    this.backups = new BackupModule(client, config.backups(), access, events, this::awaitsBackup);
     this.groups =
         new GroupModule(
             client,
@@ -101,6 +101,10 @@ public final class MultiraftOperator implements AutoCloseable {
     operator.register(clusters, override -> configure(override, config));
     operator.register(groups.reconciler(), override -> configure(override, config));
     operator.register(backups.reconciler(), override -> configure(override, config));
+  }
+
+  private boolean awaitsBackup(String namespace, String name) {
+    return groups.awaitsBackup(namespace, name);
   }
 
   private void authoritiesChanged(ClusterKey cluster) {

@@ -36,6 +36,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * Copies a backup from a node to its storage, reads it back to verify it, and deletes backups
@@ -55,11 +57,17 @@ public final class BackupRun {
   private final KubernetesClient client;
   private final NodeAccess access;
   private final StorageFactory storages;
+  private final BiPredicate<String, String> isAwaited;
 
-  BackupRun(KubernetesClient client, NodeAccess access, StorageFactory storages) {
+  BackupRun(
+      KubernetesClient client,
+      NodeAccess access,
+      StorageFactory storages,
+      BiPredicate<String, String> isAwaited) {
     this.client = client;
     this.access = access;
     this.storages = storages;
+    this.isAwaited = isAwaited;
   }
 
   /** The backups in the storage. */
@@ -100,6 +108,7 @@ public final class BackupRun {
           group.getMetadata().getUid(),
           Origin.continuesBackupsOf(group, backup.getMetadata().getName()),
           backup.getSpec().keep(),
+          name -> isAwaited.test(backup.getMetadata().getNamespace(), name),
           () -> copy(group, storage, time));
     }
   }
@@ -142,7 +151,12 @@ public final class BackupRun {
    * @param continues whether the group began with one of these backups
    */
   static StorageListing add(
-      BackupStorage storage, String uid, boolean continues, int keep, Copy copy)
+      BackupStorage storage,
+      String uid,
+      boolean continues,
+      int keep,
+      Predicate<String> isAwaited,
+      Copy copy)
       throws IOException {
     Optional<BackupHistory> before = BackupHistory.read(storage);
     BackupHistory history =
@@ -157,7 +171,7 @@ public final class BackupRun {
     }
     Instant listed = Instant.now();
     try {
-      List<StoredBackup> kept = deleteOld(storage, keep, uid);
+      List<StoredBackup> kept = deleteOld(storage, keep, uid, isAwaited);
       return new StorageListing(listed, kept, history.formerAmong(kept));
     } catch (BackupJobs.OldBackupsNotDeleted e) {
       throw new BackupJobs.OldBackupsNotDeleted(
@@ -192,8 +206,11 @@ public final class BackupRun {
    * last one: it may be all that is left of that. Others of former groups stay while there are not
    * enough newer ones. One with a higher revision than the next of its group stays, too: the group
    * was recovered in between, and has lost writes. Returns what is kept.
+   *
+   * @param isAwaited whether a restore still needs the backup of this name, which then stays
    */
-  public static List<StoredBackup> deleteOld(BackupStorage storage, int keep, String groupUid)
+  public static List<StoredBackup> deleteOld(
+      BackupStorage storage, int keep, String groupUid, Predicate<String> isAwaited)
       throws IOException {
     List<StoredBackup> all = storage.list();
     if (all.size() <= keep) {
@@ -208,7 +225,10 @@ public final class BackupRun {
         int newer = newerByGroup.merge(uid, 1, Integer::sum) - 1;
         Long nextRevision = nextRevisionByGroup.put(uid, one.revision());
         boolean hasLostWrites = nextRevision != null && one.revision() > nextRevision;
-        if (newer < (uid.equals(groupUid) ? keep : 1) || kept.size() < keep || hasLostWrites) {
+        if (newer < (uid.equals(groupUid) ? keep : 1)
+            || kept.size() < keep
+            || hasLostWrites
+            || isAwaited.test(one.name())) {
           kept.add(one);
         } else {
           storage.delete(one.name());

@@ -245,6 +245,11 @@ public final class GroupModule implements ClusterGroups, AutoCloseable {
     return orphans;
   }
 
+  /** Whether a RaftGroup of the namespace still has to start from a backup of this name. */
+  public boolean awaitsBackup(String namespace, String name) {
+    return index.awaitsBackup(namespace, name);
+  }
+
   private void groupChanged(GroupName name) {
     reconciler.groupChanged(name);
   }

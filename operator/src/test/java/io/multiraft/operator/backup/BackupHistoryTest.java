@@ -36,7 +36,7 @@ class BackupHistoryTest {
 
   /** The next night's backup. Uids have two letters, as in the backup that a node once sent. */
   private StorageListing backUp(String uid, boolean continues) throws IOException {
-    return BackupRun.add(storage, uid, continues, KEEP, () -> put(uid));
+    return BackupRun.add(storage, uid, continues, KEEP, name -> false, () -> put(uid));
   }
 
   private void put(String uid) throws IOException {
@@ -86,6 +86,7 @@ class BackupHistoryTest {
                     "u3",
                     true,
                     KEEP,
+                    name -> false,
                     () -> {
                       throw new IOException("killed");
                     }))

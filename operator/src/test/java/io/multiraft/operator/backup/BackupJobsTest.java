@@ -54,7 +54,9 @@ class BackupJobsTest {
         seenAfter(
             () ->
                 new StorageListing(
-                    Instant.now(), BackupRun.deleteOld(storage, 2, "u1"), List.of()));
+                    Instant.now(),
+                    BackupRun.deleteOld(storage, 2, "u1", name -> false),
+                    List.of()));
     assertThat(seen.backups().orElseThrow()).isEqualTo(storage.list()).hasSize(3);
     assertThat(seen.failure())
         .hasValueSatisfying(

@@ -217,6 +217,31 @@ class BackupIT {
   }
 
   @Test
+  void keepsTheBackupThatARestoreWaitsFor() throws Exception {
+    try (World world = new World().backupVolume(volume)) {
+      Path directory = Files.createDirectories(volume.resolve(world.namespace()).resolve("once"));
+      for (int day = 1; day <= 7; day++) {
+        Files.write(
+            directory.resolve("2026110%dT030000Z-r4.backup".formatted(day)), FakeFleet.backup());
+      }
+      String oldest = "20261101T030000Z-r4.backup";
+      world.startOperator();
+      world.startCluster(3);
+      world.createGroup("team-a");
+      restore(world, "copy", new RestoreSource(null, oldest, new BackupRef("once")));
+      world.patchSpec(RaftGroup.class, "copy", "{\"paused\":true}");
+      awaitReason(world, "copy", Reason.PAUSED);
+
+      backUp(world, "once", "team-a", null);
+      awaitConditions(world, "once", "Ready True BackupStored");
+      assertThat(directory.resolve(oldest)).exists();
+
+      world.patchSpec(RaftGroup.class, "copy", "{\"paused\":false}");
+      soon().until(() -> world.isReady("copy"));
+    }
+  }
+
+  @Test
   void forgetsFailuresOfBackupsNoLongerDue() throws Exception {
     try (World world = new World().backupVolume(volume)) {
       world.startOperator();

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 public final class GroupIndex {
   private static final String BY_CLUSTER = "cluster";
   private static final String BY_ID = "id";
+  private static final String BY_AWAITED_BACKUP = "awaited-backup";
 
   /** The oldest first; of two of the same second the one that was made. */
   private static final Comparator<RaftGroup> AGE =
@@ -55,6 +56,13 @@ public final class GroupIndex {
         group ->
             GroupPlan.of(group)
                 .map(plan -> idKey(GroupPlan.cluster(group), plan.groupId()))
+                .stream()
+                .toList());
+    groupCache.addIndexer(
+        BY_AWAITED_BACKUP,
+        group ->
+            Origin.awaitedBackup(group)
+                .map(name -> group.getMetadata().getNamespace() + "/" + name)
                 .stream()
                 .toList());
     groups = groupCache;
@@ -109,6 +117,14 @@ public final class GroupIndex {
   public boolean hasGroup(ClusterKey cluster, int groupId) {
     IndexerResourceCache<RaftGroup> cache = groups;
     return cache != null && !cache.byIndex(BY_ID, idKey(cluster, groupId)).isEmpty();
+  }
+
+  /**
+   * Whether a RaftGroup of the namespace still has to start from a backup of this name; true until
+   * all are known. Any RaftBackup counts, since several may read the same storage.
+   */
+  public boolean awaitsBackup(String namespace, String name) {
+    return !markFull || !groups.byIndex(BY_AWAITED_BACKUP, namespace + "/" + name).isEmpty();
   }
 
   /** An older RaftGroup of the same cluster with this id in its status. */

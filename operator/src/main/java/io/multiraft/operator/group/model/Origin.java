@@ -2,6 +2,7 @@ package io.multiraft.operator.group.model;
 
 import io.multiraft.crds.RaftGroup;
 import io.multiraft.crds.RaftGroupStatus;
+import io.multiraft.crds.RestoreSource;
 import java.util.Optional;
 
 /**
@@ -36,6 +37,16 @@ public enum Origin {
     return Optional.ofNullable(status.restoredFromRaftBackup())
         .or(() -> Optional.ofNullable(group.getSpec().restoreFrom()).map(one -> one.raftBackup()))
         .orElse(null);
+  }
+
+  /** The name of the backup that the group has chosen or asks for, until it was ready once. */
+  static Optional<String> awaitedBackup(RaftGroup group) {
+    if (GroupPlan.status(group).groupId() == null) {
+      return Optional.ofNullable(group.getSpec().restoreFrom()).map(RestoreSource::name);
+    }
+    return of(group) == BACKUP && !GroupPlan.isBootstrapped(group)
+        ? Optional.of(group.getStatus().restoredFrom())
+        : Optional.empty();
   }
 
   /**

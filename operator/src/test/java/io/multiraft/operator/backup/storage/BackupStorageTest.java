@@ -89,7 +89,7 @@ class BackupStorageTest {
       for (int day = 0; day < 4; day++) {
         BackupRun.store(storage, FIRST.plusSeconds(86_400L * day), sent(FakeFleet.backup()));
       }
-      assertThat(BackupRun.deleteOld(storage, 2, "u1"))
+      assertThat(BackupRun.deleteOld(storage, 2, "u1", name -> false))
           .containsExactly(
               new StoredBackup("20261220T030000Z-r4.backup", "2026-12-20T03:00:00Z", 4L, 496L),
               new StoredBackup("20261219T030000Z-r4.backup", "2026-12-19T03:00:00Z", 4L, 496L))
@@ -151,7 +151,7 @@ class BackupStorageTest {
         storage.put(name, new ByteArrayInputStream(content), content.length);
         names.add(name);
         if (day >= 3) {
-          BackupRun.deleteOld(storage, 2, "u2");
+          BackupRun.deleteOld(storage, 2, "u2", name -> false);
         }
       }
       assertThat(storage.list())
@@ -173,7 +173,7 @@ class BackupStorageTest {
         storage.put(name, new ByteArrayInputStream(content), content.length);
         names.add(name);
       }
-      assertThat(BackupRun.deleteOld(storage, 2, "u1"))
+      assertThat(BackupRun.deleteOld(storage, 2, "u1", name -> false))
           .isEqualTo(storage.list())
           .extracting(StoredBackup::name)
           .containsExactly(names.get(4), names.get(3), names.get(2));
