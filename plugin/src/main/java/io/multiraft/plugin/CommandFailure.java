@@ -18,13 +18,17 @@ class CommandFailure extends RuntimeException {
   }
 
   static CommandFailure cannotWrite(Path file, IOException e) {
-    return new CommandFailure("Cannot write %s: %s".formatted(file, reason(e)), e);
+    return new CommandFailure("Cannot write %s: %s".formatted(file, reason(e, "directory")), e);
+  }
+
+  static CommandFailure cannotRead(Path file, IOException e) {
+    return new CommandFailure("Cannot read %s: %s".formatted(file, reason(e, "file")), e);
   }
 
   /** The messages of these two exceptions are only the path. */
-  private static String reason(IOException e) {
+  private static String reason(IOException e, String missing) {
     if (e instanceof NoSuchFileException) {
-      return "no such directory";
+      return "no such " + missing;
     }
     return e instanceof AccessDeniedException ? "permission denied" : describe(e);
   }

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +84,7 @@ final class ImportCommand implements Runnable {
                 group.name(), file.getFileName());
       }
     } catch (IOException e) {
-      throw new CommandFailure("Cannot read " + file + ": " + CommandFailure.describe(e), e);
+      throw CommandFailure.cannotRead(file, e);
     }
     out.printf("%s has the data; waiting until %s is ready%n", pod.name(), group.name());
     out.flush();
@@ -100,11 +101,12 @@ final class ImportCommand implements Runnable {
 
   private static long size(Path file) {
     try {
-      if (Files.isRegularFile(file)) {
-        return Files.size(file);
+      BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+      if (attributes.isRegularFile()) {
+        return attributes.size();
       }
     } catch (IOException e) {
-      throw new CommandFailure("Cannot read " + file + ": " + CommandFailure.describe(e), e);
+      throw CommandFailure.cannotRead(file, e);
     }
     throw new CommandFailure(file + " is not a file");
   }

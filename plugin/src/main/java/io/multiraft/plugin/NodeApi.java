@@ -10,6 +10,7 @@ import io.multiraft.plugin.NodeDocuments.Usage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -126,8 +127,9 @@ final class NodeApi implements AutoCloseable {
    * Copies a backup of a group to a stream.
    *
    * @throws CommandFailure if the backup is incomplete
+   * @throws IOException if the stream cannot be written
    */
-  void backup(int groupId, String uid, OutputStream out) {
+  void backup(int groupId, String uid, OutputStream out) throws IOException {
     String path =
         "/v1/groups/%d/backup?uid=%s"
             .formatted(groupId, URLEncoder.encode(uid, StandardCharsets.UTF_8));
@@ -139,7 +141,7 @@ final class NodeApi implements AutoCloseable {
       }
       long announced = connection.getContentLengthLong();
       try (InputStream in = connection.getInputStream()) {
-        long written = in.transferTo(out);
+        long written = copy(in, out);
         if (written != announced) {
           throw new IOException(
               "connection closed after %,d of %,d bytes".formatted(written, announced));
@@ -148,7 +150,24 @@ final class NodeApi implements AutoCloseable {
     } catch (IOException e) {
       throw new CommandFailure(
           "Backup from " + pod.name() + " failed: " + CommandFailure.describe(e), e);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
+  }
+
+  /** A failure to write is unchecked, to tell it from one of the node. */
+  private static long copy(InputStream in, OutputStream out) throws IOException {
+    long written = 0;
+    byte[] buffer = new byte[BUFFER_BYTES];
+    for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+      try {
+        out.write(buffer, 0, read);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      written += read;
+    }
+    return written;
   }
 
   /**

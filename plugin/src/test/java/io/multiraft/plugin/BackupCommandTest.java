@@ -1,11 +1,14 @@
 package io.multiraft.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +78,18 @@ class BackupCommandTest {
   void saysWhyItCannotWrite() {
     Path file = backups.resolve("missing/team-a.backup");
     assertThat(backUpTo(file).err()).isEqualTo("Cannot write " + file + ": no such directory\n");
+  }
+
+  @Test
+  void doesNotBlameTheNodeForAFileThatCannotBeWritten() throws IOException {
+    Kubectl kubectl = new Kubectl(cluster.kubectl().toString(), List.of());
+    Resources resources = Resources.read(kubectl, List.of());
+    Resources.Pod pod = Selection.node(resources, "demo-0");
+    OutputStream closed = OutputStream.nullOutputStream();
+    closed.close();
+    try (NodeApi api = NodeApi.open(kubectl, pod, new Credentials("", Optional.empty()))) {
+      assertThatThrownBy(() -> api.backup(7, "uid-7", closed)).isInstanceOf(IOException.class);
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.multiraft.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +49,17 @@ class ImportCommandTest {
 
   private FakeCluster.Result importInto(FakeCluster cluster) {
     return cluster.run("import", "team-a", directory.resolve("etcd.db").toString(), "-o", "json");
+  }
+
+  @Test
+  void saysWhyItCannotReadTheFile() throws IOException {
+    Path file = directory.resolve("missing.db");
+    try (FakeCluster cluster = waitingCluster()) {
+      assertThat(cluster.run("import", "team-a", file.toString()).err())
+          .isEqualTo("Cannot read " + file + ": no such file\n");
+    }
+    assertThat(CommandFailure.cannotRead(file, new AccessDeniedException(file.toString())))
+        .hasMessage("Cannot read " + file + ": permission denied");
   }
 
   @Test
