@@ -161,9 +161,7 @@ public enum Reason {
       "spec.clients needs TLS, but RaftCluster %s has spec.tls.mode Disabled: anyone who"
           + " can connect to its port can read and write the group."),
   RESTORING("Restoring", "Restoring backup %s on %s."),
-  RESTORE_FAILED(
-      "RestoreFailed",
-      "Restoring backup %s on %s. The last attempt failed and will be retried: %s."),
+  RESTORE_FAILED("RestoreFailed", RESTORING.sentence + " " + Reason.WILL_RETRY),
   WAITING_FOR_UPLOAD(
       "WaitingForUpload",
       "Waiting for data on %2$s. Send an etcd snapshot or a backup: kubectl raft import"
@@ -189,7 +187,7 @@ public enum Reason {
           + " another spec.s3.prefix or, if the other no longer exists, delete the object"
           + " owner.json."),
   BACKING_UP("BackingUp", "The group is being backed up."),
-  BACKUP_FAILED("BackupFailed", "The last attempt failed and will be retried: %s."),
+  BACKUP_FAILED("BackupFailed", Reason.WILL_RETRY),
   OLD_BACKUPS_STAY(
       "OldBackupsStay",
       "The newest backup is stored, but old ones cannot be deleted: %s. The next backup"
@@ -200,6 +198,8 @@ public enum Reason {
   BAD_SCHEDULE(
       "BadSchedule",
       "Invalid spec.schedule '%s' (minute, hour, day of month, month, day of week): %s");
+
+  private static final String WILL_RETRY = "The last attempt failed and will be retried: %s.";
 
   private final String text;
   private final String sentence;

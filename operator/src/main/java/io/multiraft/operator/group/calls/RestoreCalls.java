@@ -9,6 +9,7 @@ import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.observe.ClusterKey;
 import io.multiraft.operator.observe.ClusterLimiter;
 import io.multiraft.operator.observe.NodeView;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -65,6 +67,35 @@ public final class RestoreCalls implements AutoCloseable {
      * @param boot of the node that refused; another version may take the backup
      */
     record Refused(String why, String boot) implements State {}
+  }
+
+  /** Tells a failure of the storage from one of the node: the call reports both alike. */
+  private static final class FailureRecorder extends FilterInputStream {
+    private final AtomicReference<IOException> failure;
+    private volatile boolean isClosed;
+
+    FailureRecorder(InputStream in, AtomicReference<IOException> failure) {
+      super(in);
+      this.failure = failure;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      try {
+        return super.read(into, offset, length);
+      } catch (IOException e) {
+        if (!isClosed) { // else the call has failed first
+          failure.compareAndSet(null, e);
+        }
+        throw e;
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      isClosed = true;
+      super.close();
+    }
   }
 
   private final AdminApi api;
@@ -144,7 +175,8 @@ public final class RestoreCalls implements AutoCloseable {
     String boot = node.boot();
     log.info("{}: restoring on {} from backup {}", GroupPlan.name(group), node.podName(), name);
     long startNanos = nanoClock.getAsLong();
-    try (InputStream backup = backups.open(group, name)) {
+    AtomicReference<IOException> readFailure = new AtomicReference<>();
+    try (InputStream backup = new FailureRecorder(backups.open(group, name), readFailure)) {
       api.restore(
               node.address(),
               token.apply(GroupPlan.cluster(group)),
@@ -153,12 +185,19 @@ public final class RestoreCalls implements AutoCloseable {
           .join();
       return ended(Optional.empty(), 0);
     } catch (CompletionException e) {
-      return notTaken(
-          group, node, boot, AdminException.causeOf(e), nanoClock.getAsLong() - startNanos);
+      long tookNanos = nanoClock.getAsLong() - startNanos;
+      return readFailure.get() == null
+          ? notTaken(group, node, boot, AdminException.causeOf(e), tookNanos)
+          : notRead(group, readFailure.get(), PAUSE_FACTOR * tookNanos);
     } catch (IOException | RuntimeException e) {
-      log.warn("{}: failed to read backup {}: {}", GroupPlan.name(group), name, e.toString());
-      return failed("it cannot be read: " + BackupSource.describe(e));
+      return notRead(group, e, 0);
     }
+  }
+
+  private State notRead(RaftGroup group, Exception why, long pauseNanos) {
+    String name = group.getStatus().restoredFrom();
+    log.warn("{}: failed to read backup {}: {}", GroupPlan.name(group), name, why.toString());
+    return ended(Optional.of("it cannot be read: " + BackupSource.describe(why)), pauseNanos);
   }
 
   private State notTaken(

@@ -60,7 +60,7 @@ class RestoreCallsTest {
           Proxy.newProxyInstance(
               AdminApi.class.getClassLoader(),
               new Class<?>[] {AdminApi.class},
-              (proxy, method, arguments) -> answers.take());
+              (proxy, method, arguments) -> send((InputStream) arguments[3]));
   private final BackupSource backups =
       new BackupSource() {
         @Override
@@ -92,6 +92,15 @@ class RestoreCallsTest {
   @AfterEach
   void close() {
     calls.close();
+  }
+
+  private CompletableFuture<Void> send(InputStream backup) throws InterruptedException {
+    try {
+      backup.readAllBytes();
+      return answers.take();
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(new AdminException.Passing(e.toString(), e, false));
+    }
   }
 
   private void restore() {
@@ -180,6 +189,21 @@ class RestoreCallsTest {
     awaitEnd();
     assertThat(calls.failure("u"))
         .contains("it cannot be read: /backups/ns/old/etcd.db: no such file");
+  }
+
+  @Test
+  void doesNotBlameTheNodeWhenTheStorageFailsMidway() {
+    restoreAgain(1);
+    storage.add(
+        () ->
+            new InputStream() {
+              @Override
+              public int read() throws IOException {
+                throw new IOException("the storage stopped sending");
+              }
+            });
+    awaitEnd();
+    assertThat(calls.failure("u")).contains("it cannot be read: the storage stopped sending");
   }
 
   @Test
