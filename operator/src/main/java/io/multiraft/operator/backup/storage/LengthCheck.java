@@ -7,7 +7,7 @@ import java.io.InputStream;
 
 /**
  * Fails when a download ends before its Content-Length, which Java's HttpURLConnection reports as
- * an ordinary end.
+ * an ordinary end. Names the storage when a download stalls or breaks.
  */
 final class LengthCheck extends FilterInputStream {
   private final long expected;
@@ -29,13 +29,18 @@ final class LengthCheck extends FilterInputStream {
 
   @Override
   public int read() throws IOException {
-    int read = super.read();
-    count(read < 0 ? read : 1);
-    return read;
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {
-    return count(super.read(into, offset, length));
+    int read;
+    try {
+      read = super.read(into, offset, length);
+    } catch (IOException e) {
+      throw new IOException("the storage stopped sending after %d bytes".formatted(received), e);
+    }
+    return count(read);
   }
 }

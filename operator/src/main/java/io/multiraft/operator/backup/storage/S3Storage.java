@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -27,6 +28,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
@@ -55,7 +57,9 @@ final class S3Storage implements BackupStorage {
 
   private static final int TEMPORARY_REDIRECT = 307;
   private static final int RANGE_NOT_SATISFIABLE = 416;
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** Shorter than a node waits for the next bytes of a restore. */
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Until a backup's first byte comes; after that {@link MinimumThroughput} is the bound. */
   private static final Duration LONGEST_CALL = Duration.ofMinutes(10);
@@ -92,6 +96,7 @@ final class S3Storage implements BackupStorage {
    * @param prefix without a slash at its end
    * @param hasLeft whether another owner of this Kubernetes cluster has given the prefix up
    * @param partBytes how much is sent, and held in memory, at once
+   * @param timeout for a connection, and for the next bytes of an answer
    */
   S3Storage(
       S3Target target,
@@ -99,7 +104,8 @@ final class S3Storage implements BackupStorage {
       AwsCredentialsProvider credentials,
       BackupOwner self,
       Predicate<BackupOwner> hasLeft,
-      int partBytes) {
+      int partBytes,
+      Duration timeout) {
     this.self = self;
     this.hasLeft = hasLeft;
     this.partBytes = partBytes;
@@ -117,11 +123,12 @@ final class S3Storage implements BackupStorage {
             .overrideConfiguration(
                 all ->
                     all.addExecutionInterceptor(new ResponseSizeLimit())
+                        .addExecutionInterceptor(new FirstAnswerDeadline(timeout))
                         .apiCallTimeout(LONGEST_CALL))
             .httpClient(
                 UrlConnectionHttpClient.builder()
-                    .connectionTimeout(TIMEOUT)
-                    .socketTimeout(TIMEOUT)
+                    .connectionTimeout(timeout)
+                    .socketTimeout(timeout)
                     .build())
             .build();
   }
@@ -146,13 +153,20 @@ final class S3Storage implements BackupStorage {
     } catch (SdkException e) {
       String details = CONTROL.matcher(String.valueOf(e.getMessage())).replaceAll(" ");
       log.warn("{}: {}", this, details.substring(0, Math.min(details.length(), MAX_LOGGED)));
-      throw new IOException(
-          "the storage "
-              + (e instanceof S3Exception answer
-                  ? kind(answer.statusCode())
-                  : "cannot be reached; check spec.s3.endpoint")
-              + " (the operator's log has the details)");
+      throw new IOException("the storage " + kind(e) + " (the operator's log has the details)");
     }
+  }
+
+  private static String kind(SdkException failure) {
+    if (failure instanceof S3Exception answer) {
+      return kind(answer.statusCode());
+    }
+    boolean isSilent =
+        failure instanceof NonRetryableException // of FirstAnswerDeadline
+            || failure.getCause() instanceof SocketTimeoutException;
+    return isSilent
+        ? "does not answer in time; check it, and spec.s3.endpoint"
+        : "cannot be reached; check spec.s3.endpoint";
   }
 
   private static String kind(int status) {
@@ -381,7 +395,7 @@ final class S3Storage implements BackupStorage {
   /** A chunked answer has no length, and fails by itself when it is cut off. */
   private static InputStream content(ResponseInputStream<GetObjectResponse> answer) {
     Long length = answer.response().contentLength();
-    return length == null ? answer : new LengthCheck(answer, length);
+    return new LengthCheck(answer, length == null ? 0 : length);
   }
 
   @Override

@@ -63,7 +63,8 @@ public final class StorageFactory {
         s3.secretName() == null ? identity(namespace, prefix) : keys(namespace, s3.secretName()),
         BackupOwner.of(backup, client.getConfiguration()),
         owner -> hasLeft(owner, backup),
-        S3Storage.PART_BYTES);
+        S3Storage.PART_BYTES,
+        S3Storage.TIMEOUT);
   }
 
   private static String prefix(RaftBackup backup) {

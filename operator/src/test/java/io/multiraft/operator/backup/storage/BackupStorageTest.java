@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -75,7 +77,13 @@ class BackupStorageTest {
         StaticCredentialsProvider.create(AwsBasicCredentials.create(keyId, "secret")),
         owner,
         other -> false,
-        partBytes);
+        partBytes,
+        S3Storage.TIMEOUT);
+  }
+
+  private static BackupStorage anonymous(S3Target target, Duration timeout) {
+    return new S3Storage(
+        target, "a", AnonymousCredentialsProvider.create(), OWNER, other -> false, 100, timeout);
   }
 
   private static OpenBackup sent(byte[] backup) {
@@ -151,7 +159,7 @@ class BackupStorageTest {
         storage.put(name, new ByteArrayInputStream(content), content.length);
         names.add(name);
         if (day >= 3) {
-          BackupRun.deleteOld(storage, 2, "u2", name -> false);
+          BackupRun.deleteOld(storage, 2, "u2", any -> false);
         }
       }
       assertThat(storage.list())
@@ -179,6 +187,34 @@ class BackupStorageTest {
           .containsExactly(names.get(4), names.get(3), names.get(2));
       storage.close();
     }
+  }
+
+  /** Each further request would delay the report by a minute. */
+  @Test
+  void asksAFrozenStorageOnceAndSaysThatItDoesNotAnswer() throws IOException {
+    try (ServerSocketChannel frozen = ServerSocketChannel.open()) {
+      frozen.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+      String endpoint = "http://127.0.0.1:" + frozen.socket().getLocalPort();
+      S3Target target = new S3Target(endpoint, FakeS3.BUCKET, "a", null, "keys");
+      try (BackupStorage storage = anonymous(target, Duration.ofMillis(100))) {
+        assertThatThrownBy(storage::list).hasMessageStartingWith("the storage does not answer");
+      }
+      frozen.accept().close();
+      assertThat(frozen.accept()).as("a second connection").isNull();
+    }
+  }
+
+  @Test
+  void aStalledDownloadNamesTheStorage() {
+    InputStream stalled =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            throw new SocketTimeoutException("Read timed out");
+          }
+        };
+    assertThatThrownBy(new LengthCheck(stalled, 496)::readAllBytes)
+        .hasMessage("the storage stopped sending after 0 bytes");
   }
 
   /** A node refuses a truncated backup for good, and a truncated note is called damaged. */
@@ -281,9 +317,7 @@ class BackupStorageTest {
     S3Target target =
         new S3Target(
             "http://127.0.0.1:" + website.getAddress().getPort(), "any", null, null, "keys");
-    try (BackupStorage storage =
-        new S3Storage(
-            target, "a", AnonymousCredentialsProvider.create(), OWNER, other -> false, 100)) {
+    try (BackupStorage storage = anonymous(target, S3Storage.TIMEOUT)) {
       assertThatThrownBy(storage::list).hasMessageContaining("not S3-compatible storage");
     } finally {
       website.stop(0);
@@ -327,9 +361,7 @@ class BackupStorageTest {
     S3Target target =
         new S3Target(
             "http://127.0.0.1:" + stranger.getAddress().getPort(), "any", null, null, "keys");
-    try (BackupStorage storage =
-        new S3Storage(
-            target, "a", AnonymousCredentialsProvider.create(), OWNER, other -> false, 100)) {
+    try (BackupStorage storage = anonymous(target, S3Storage.TIMEOUT)) {
       assertThatThrownBy(storage::list).isInstanceOf(IOException.class);
       assertThat(sent.get()).isLessThan(100L << 20);
     } finally {
@@ -342,9 +374,7 @@ class BackupStorageTest {
     for (Boolean inPath : new Boolean[] {null, true, false}) {
       S3Target target =
           new S3Target("https://storage.example.org", "backups", null, null, "keys", inPath);
-      try (BackupStorage storage =
-          new S3Storage(
-              target, "a", AnonymousCredentialsProvider.create(), OWNER, other -> false, 100)) {
+      try (BackupStorage storage = anonymous(target, S3Storage.TIMEOUT)) {
         assertThat(storage)
             .hasToString(
                 Boolean.FALSE.equals(inPath)

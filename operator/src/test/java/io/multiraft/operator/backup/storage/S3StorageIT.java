@@ -30,7 +30,8 @@ class S3StorageIT {
         StaticCredentialsProvider.create(AwsBasicCredentials.create(S3Server.KEY_ID, secret)),
         new BackupOwner("k1", "default/nightly", "uid-1"),
         other -> false,
-        S3Storage.PART_BYTES);
+        S3Storage.PART_BYTES,
+        S3Storage.TIMEOUT);
   }
 
   private static String name(long revision) {
