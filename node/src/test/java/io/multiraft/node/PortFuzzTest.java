@@ -53,7 +53,10 @@ import org.slf4j.LoggerFactory;
 class PortFuzzTest {
   private static final int PLAIN = 1;
   private static final int SECURED = 2;
-  private static final int CONNECTIONS = 600;
+
+  /** Enough to meet every expected refusal: the rarest is the answer to 1 connection in 65. */
+  private static final int CONNECTIONS = 1_500;
+
   private static final int BYSTANDERS_GROUP = 1_000;
 
   /**
@@ -196,7 +199,6 @@ class PortFuzzTest {
       assertThat(groups).as("seed " + seed).hasSize(1 + TARGETS);
       assertThat(groups).as("seed " + seed).allMatch(group -> group.failure().isEmpty());
     }
-    // each is used at least ten times even in a short run
     for (String reason :
         List.of(
             "unknown-protocol",

@@ -194,8 +194,10 @@ class QuotaTest {
     Random random = new Random(seed);
     RandomCommands commands = new RandomCommands(random);
     KeyValueStateMachine other = new KeyValueStateMachine();
-    apply(other, ++index, new KvCommand.SetQuota(MAX_BYTES));
-    apply(machine, index, new KvCommand.SetQuota(MAX_BYTES));
+    // Random compactions keep the store small: some seeds never reach MAX_BYTES.
+    KvCommand quota = new KvCommand.SetQuota(MAX_BYTES / 2);
+    apply(other, ++index, quota);
+    apply(machine, index, quota);
     StateMachine.Snapshot open = machine.snapshot();
     int refused = 0;
     for (int i = 0; i < 5_000; i++) {
