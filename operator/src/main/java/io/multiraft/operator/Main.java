@@ -112,22 +112,26 @@ public final class Main implements Callable<Integer> {
       names = "--api-server-timeout-seconds",
       defaultValue = "${env:MULTIRAFT_API_SERVER_TIMEOUT_SECONDS}",
       description =
-          "The process exits if the API server does not answer for this long; 60, or 900 with"
-              + " leader election (MULTIRAFT_API_SERVER_TIMEOUT_SECONDS).")
+          "The process exits if the API server does not answer for this long; by default 60, or"
+              + " 900 with leader election (MULTIRAFT_API_SERVER_TIMEOUT_SECONDS).")
   private Integer apiServerTimeoutSeconds;
 
   private volatile boolean gaveUp;
 
-  /** Null until it has been started. */
-  private volatile MultiraftOperator started;
+  /** Null until the API server has answered. */
+  private volatile MultiraftOperator operator;
 
   /** Exits with 0 after a signal, with 1 on a failure, with 2 on invalid options. */
   public static void main(String[] arguments) {
     // TLS keys pass through key stores in memory, whose passwords protect nothing.
     System.getProperties().putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
     Main main = new Main();
-    int exitCode = new CommandLine(main).execute(arguments);
-    main.gaveUp = true;
+    int exitCode;
+    try {
+      exitCode = new CommandLine(main).execute(arguments);
+    } finally {
+      main.gaveUp = true;
+    }
     System.exit(exitCode);
   }
 
@@ -149,6 +153,7 @@ public final class Main implements Callable<Integer> {
     }
     ApiServerWatch apiServer =
         new ApiServerWatch(client, apiServerTimeout(lease.isPresent()), Duration.ofSeconds(5));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(lease), "shutdown"));
     // Probes are answered from here on: a restart does not help while the API server is away.
     try (HealthServer health = health(metrics)) {
       log.info("Starting: serving probes and metrics on port {}", health.port());
@@ -183,7 +188,7 @@ public final class Main implements Callable<Integer> {
       return;
     }
     ObjectMapper json = new ObjectMapper();
-    MultiraftOperator operator =
+    operator =
         new MultiraftOperator(
             client,
             config(watched.get()),
@@ -194,25 +199,23 @@ public final class Main implements Callable<Integer> {
             json,
             lease.map(one -> one.configuration(client)),
             new OperatorMetrics(metrics));
-    Runtime.getRuntime()
-        .addShutdownHook(
-            new Thread(
-                () -> {
-                  boolean isStopped = !gaveUp;
-                  lease.ifPresent(LeaderLease::stopping);
-                  operator.close();
-                  if (isStopped) {
-                    Runtime.getRuntime().halt(0); // the JVM's own exit code is that of a failure
-                  }
-                },
-                "shutdown"));
     lease.ifPresent(LeaderLease::watch);
     operator.start();
-    started = operator;
     log.info(
         "Operator started: watching {}",
         watched.get().isEmpty() ? "all namespaces" : String.join(",", watched.get()));
     apiServer.awaitSilenceOr(namespaces::isOutdated);
+  }
+
+  private void stop(Optional<LeaderLease> lease) {
+    boolean isStopped = !gaveUp;
+    lease.ifPresent(LeaderLease::stopping);
+    if (operator != null) {
+      operator.close();
+    }
+    if (isStopped) {
+      Runtime.getRuntime().halt(0); // the JVM's own exit code is that of a failure
+    }
   }
 
   private Set<String> namespaces() {
@@ -253,8 +256,8 @@ public final class Main implements Callable<Integer> {
     // Before the start, and while another operator leads, there is nothing that could be unhealthy.
     return new HealthServer(
         healthPort,
-        () -> started == null || !started.isStarted() || started.isHealthy(),
-        () -> started != null && started.isStarted(),
+        () -> operator == null || !operator.isStarted() || operator.isHealthy(),
+        () -> operator != null && operator.isStarted(),
         metrics);
   }
 

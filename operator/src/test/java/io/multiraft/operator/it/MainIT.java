@@ -148,6 +148,17 @@ class MainIT {
     }
   }
 
+  @Test
+  void endsOnSignalWhileItWaitsForTheApiServer() throws Exception {
+    try (OperatorProcess operator =
+        new OperatorProcess(directory, "operator", nowhere(), "--leader-election-namespace", "a")) {
+      soon().failFast(() -> !operator.process().isAlive()).until(() -> operator.passes("/livez"));
+      operator.process().destroy();
+      assertThat(operator.process().waitFor(120, TimeUnit.SECONDS)).isTrue();
+      assertThat(operator.process().exitValue()).as("which is no failure").isZero();
+    }
+  }
+
   private static String nowhere() throws IOException {
     return ApiServer.get().kubeConfig().replaceAll("https://127.0.0.1:\\d+", "https://127.0.0.1:1");
   }
