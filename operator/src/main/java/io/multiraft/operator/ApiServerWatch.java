@@ -2,6 +2,8 @@ package io.multiraft.operator;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -20,7 +22,12 @@ final class ApiServerWatch {
    * @param interval between requests
    */
   ApiServerWatch(KubernetesClient client, Duration patience, Duration interval) {
-    this.client = client;
+    // The client's own retries would outlast the patience by minutes, and say nothing meanwhile.
+    RequestConfig once =
+        new RequestConfigBuilder(client.getConfiguration().getRequestConfig())
+            .withRequestRetryBackoffLimit(0)
+            .build();
+    this.client = client.newClient(once).adapt(KubernetesClient.class);
     this.patience = patience;
     this.interval = interval;
   }
