@@ -176,8 +176,10 @@ final class NodeApi implements AutoCloseable {
    * @param progress gets how many bytes were sent
    * @return false if an earlier call has created it, whose answer may have been lost
    * @throws CommandFailure if nothing was created, or that is not known
+   * @throws IOException if the file cannot be read
    */
-  boolean restore(UploadTarget group, InputStream file, long bytes, LongConsumer progress) {
+  boolean restore(UploadTarget group, InputStream file, long bytes, LongConsumer progress)
+      throws IOException {
     long sent = 0;
     try {
       HttpURLConnection connection =
@@ -188,7 +190,7 @@ final class NodeApi implements AutoCloseable {
       connection.setFixedLengthStreamingMode(bytes);
       try (OutputStream out = connection.getOutputStream()) {
         byte[] buffer = new byte[BUFFER_BYTES];
-        for (int read = file.read(buffer); read >= 0; read = file.read(buffer)) {
+        for (int read = readFile(file, buffer); read >= 0; read = readFile(file, buffer)) {
           out.write(buffer, 0, read);
           sent += read;
           progress.accept(sent);
@@ -206,6 +208,17 @@ final class NodeApi implements AutoCloseable {
           "The connection to %s ended after %,d of %,d bytes: %s. Run the command again"
               .formatted(pod.name(), sent, bytes, CommandFailure.describe(e)),
           e);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /** A failure is unchecked, to tell it from one of the node. */
+  private static int readFile(InputStream file, byte[] buffer) {
+    try {
+      return file.read(buffer);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

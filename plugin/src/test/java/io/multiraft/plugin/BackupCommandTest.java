@@ -8,7 +8,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,12 +81,9 @@ class BackupCommandTest {
 
   @Test
   void doesNotBlameTheNodeForAFileThatCannotBeWritten() throws IOException {
-    Kubectl kubectl = new Kubectl(cluster.kubectl().toString(), List.of());
-    Resources resources = Resources.read(kubectl, List.of());
-    Resources.Pod pod = Selection.node(resources, "demo-0");
     OutputStream closed = OutputStream.nullOutputStream();
     closed.close();
-    try (NodeApi api = NodeApi.open(kubectl, pod, new Credentials("", Optional.empty()))) {
+    try (NodeApi api = cluster.openNode("demo-0")) {
       assertThatThrownBy(() -> api.backup(7, "uid-7", closed)).isInstanceOf(IOException.class);
     }
   }

@@ -255,6 +255,13 @@ final class FakeCluster implements AutoCloseable {
     return Files.readAllLines(directory.resolve("calls"), UTF_8);
   }
 
+  /** Connects to a pod's node, as a command does. */
+  NodeApi openNode(String name) {
+    Kubectl kubectl = new Kubectl(kubectl().toString(), List.of());
+    Resources.Pod pod = Selection.node(Resources.read(kubectl, List.of()), name);
+    return NodeApi.open(kubectl, pod, new Credentials("", Optional.empty()));
+  }
+
   @Override
   public void close() {
     servers.forEach(server -> server.stop(0));

@@ -1,8 +1,11 @@
 package io.multiraft.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +63,17 @@ class ImportCommandTest {
     }
     assertThat(CommandFailure.cannotRead(file, new AccessDeniedException(file.toString())))
         .hasMessage("Cannot read " + file + ": permission denied");
+  }
+
+  @Test
+  void doesNotBlameTheNodeForAFileThatFailsMidway() throws IOException {
+    UploadTarget target = UploadTarget.of(new ObjectMapper().readTree(GROUP)).orElseThrow();
+    InputStream closed = InputStream.nullInputStream();
+    closed.close();
+    try (FakeCluster cluster = waitingCluster();
+        NodeApi api = cluster.openNode("demo-0")) {
+      assertThatIOException().isThrownBy(() -> api.restore(target, closed, 4, sent -> {}));
+    }
   }
 
   @Test
