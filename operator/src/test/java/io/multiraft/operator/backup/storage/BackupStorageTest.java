@@ -71,6 +71,11 @@ class BackupStorageTest {
   }
 
   private BackupStorage s3(String keyId, String prefix, int partBytes, BackupOwner owner) {
+    return s3(keyId, prefix, partBytes, owner, S3Storage.TIMEOUT);
+  }
+
+  private BackupStorage s3(
+      String keyId, String prefix, int partBytes, BackupOwner owner, Duration timeout) {
     return new S3Storage(
         new S3Target(s3.endpoint().toString(), FakeS3.BUCKET, prefix, null, "keys"),
         prefix,
@@ -78,7 +83,7 @@ class BackupStorageTest {
         owner,
         other -> false,
         partBytes,
-        S3Storage.TIMEOUT);
+        timeout);
   }
 
   private static BackupStorage anonymous(S3Target target, Duration timeout) {
@@ -201,6 +206,15 @@ class BackupStorageTest {
       }
       frozen.accept().close();
       assertThat(frozen.accept()).as("a second connection").isNull();
+    }
+  }
+
+  /** With a timeout of zero, sockets wait for ever, and each request but the first is late. */
+  @Test
+  void usesAStorageThatHasAnsweredForLongerThanTheTimeout() throws IOException {
+    try (BackupStorage storage = s3(FakeS3.KEY_ID, "a", 100, OWNER, Duration.ZERO)) {
+      BackupRun.store(storage, FIRST, sent(FakeFleet.backup()));
+      assertThat(storage.list()).hasSize(1);
     }
   }
 

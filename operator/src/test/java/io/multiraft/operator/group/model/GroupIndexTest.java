@@ -59,6 +59,21 @@ class GroupIndexTest {
   }
 
   @Test
+  void aChosenBackupIsAwaitedUntilItsGroupWasReady() {
+    GroupIndex index =
+        index(
+            group("shop", "restoring", "status: {groupId: 7, restoredFrom: a.db}"),
+            group("shop", "ready", READY.replace("{groupId", "{restoredFrom: b.db, groupId")));
+    assertThat(index.awaitsBackup("shop", "b.db")).as("not all groups are known").isTrue();
+
+    index.markFull();
+
+    assertThat(index.awaitsBackup("shop", "a.db")).isTrue();
+    assertThat(index.awaitsBackup("shop", "b.db")).isFalse();
+    assertThat(index.awaitsBackup("else", "a.db")).isFalse();
+  }
+
+  @Test
   void keepsReadyGroupsOfNamespacesNoLongerAllowed() {
     GroupIndex index =
         index(
