@@ -29,8 +29,8 @@ final class Router {
   private static final int MAX_ASK_AGAIN_MILLIS = 500;
 
   /**
-   * How long a node may take to name the leader; doubled after each round over all nodes. Needed
-   * because a node whose machine is down does not refuse connections.
+   * How long a node may take to name the leader; for a connected node, doubled after each round
+   * over all nodes. Needed because a node whose machine is down does not refuse connections.
    */
   private static final long MIN_ASK_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 

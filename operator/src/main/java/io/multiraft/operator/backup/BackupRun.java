@@ -46,7 +46,7 @@ import java.util.function.Predicate;
 public final class BackupRun {
   private static final Duration LONGEST = Duration.ofHours(1);
 
-  /** For a new operator to connect to the nodes; it never does if their RaftCluster is missing. */
+  /** A backup waits no longer for the nodes: if their RaftCluster is missing, none is connected. */
   private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(30);
 
   private static final long LOOK_AGAIN_MILLIS = 100;

@@ -13,7 +13,8 @@ public final class GroupReports {
   /**
    * Completes with the first report that fits, without waiting for the others.
    *
-   * @param noneFits makes the failure from that of a node that did not answer; null if all did
+   * @param noneFits returns the exception to fail with. It gets the failure of a node that did not
+   *     answer, or null if all did
    */
   public static CompletableFuture<GroupReport> first(
       List<CompletableFuture<GroupReport>> reports,
