@@ -13,6 +13,7 @@ import io.multiraft.operator.fake.FakeFleet;
 import io.multiraft.operator.fake.FakeS3;
 import io.multiraft.operator.fake.FakeS3.Upload;
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -221,9 +222,9 @@ class BackupStorageTest {
   @Test
   void aStalledDownloadNamesTheStorage() {
     InputStream stalled =
-        new InputStream() {
+        new FilterInputStream(InputStream.nullInputStream()) {
           @Override
-          public int read() throws IOException {
+          public int read(byte[] into, int offset, int length) throws IOException {
             throw new SocketTimeoutException("Read timed out");
           }
         };
