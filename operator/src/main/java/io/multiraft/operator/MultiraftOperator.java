@@ -47,6 +47,7 @@ public final class MultiraftOperator implements AutoCloseable {
   private final BackupModule backups;
   private final ClusterReconciler clusters;
   private final Duration countsInterval;
+  private final WatchHealth watches;
 
   /** Clusters whose reconcile is already scheduled. */
   private final Set<ClusterKey> dirty = ConcurrentHashMap.newKeySet();
@@ -67,6 +68,7 @@ public final class MultiraftOperator implements AutoCloseable {
       Optional<LeaderElectionConfiguration> leaderElection,
       Metrics metrics) {
     this.countsInterval = config.timings().clusterStatusInterval();
+    this.watches = new WatchHealth(config.nanoClock());
     EventRecorder events = new EventRecorder(client);
     ClusterComponents components =
         ClusterComponents.create(
@@ -171,7 +173,9 @@ public final class MultiraftOperator implements AutoCloseable {
   /** Whether informers run and the API server answers them. */
   public boolean isHealthy() {
     return operator.getRuntimeInfo().isStarted()
-        && operator.getRuntimeInfo().allEventSourcesAreHealthy();
+        && !watches.hasFailed(
+            operator.getRuntimeInfo().unhealthyEventSources().values().stream()
+                .flatMap(ofController -> ofController.values().stream()));
   }
 
   /** Whether it has been started. */
