@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketTimeoutException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,15 +219,10 @@ class BackupStorageTest {
   }
 
   @Test
-  void aStalledDownloadNamesTheStorage() {
-    InputStream stalled =
-        new FilterInputStream(InputStream.nullInputStream()) {
-          @Override
-          public int read(byte[] into, int offset, int length) throws IOException {
-            throw new SocketTimeoutException("Read timed out");
-          }
-        };
-    assertThatThrownBy(new LengthCheck(stalled, 496)::readAllBytes)
+  void aBrokenDownloadNamesTheStorage() throws IOException {
+    InputStream closed = InputStream.nullInputStream();
+    closed.close();
+    assertThatThrownBy(new LengthCheck(closed, 496)::readAllBytes)
         .hasMessage("the storage stopped sending after 0 bytes");
   }
 

@@ -192,18 +192,13 @@ class RestoreCallsTest {
   }
 
   @Test
-  void doesNotBlameTheNodeWhenTheStorageFailsMidway() {
+  void doesNotBlameTheNodeWhenTheStorageFailsMidway() throws IOException {
+    InputStream closed = InputStream.nullInputStream();
+    closed.close();
     restoreAgain(1);
-    storage.add(
-        () ->
-            new InputStream() {
-              @Override
-              public int read() throws IOException {
-                throw new IOException("the storage stopped sending");
-              }
-            });
+    storage.add(() -> closed);
     awaitEnd();
-    assertThat(calls.failure("u")).contains("it cannot be read: the storage stopped sending");
+    assertThat(calls.failure("u")).contains("it cannot be read: Stream closed");
   }
 
   @Test
