@@ -134,7 +134,7 @@ class PodStreamTest {
           stream.start();
           return stream.view();
         };
-    start.get();
+    NodeView answering = start.get();
     NodeView silent = start.get();
     Watch other = startNext(1);
 
@@ -142,6 +142,7 @@ class PodStreamTest {
     assertThat(silent.contact()).isEqualTo(NodeView.Contact.CONNECTING);
 
     other.send("synced", 1, "");
+    assertThat(answering.contact()).isEqualTo(NodeView.Contact.SYNCED);
     watchdogs.forEach(Runnable::run);
     assertThat(silent.contact()).isEqualTo(NodeView.Contact.LOST);
   }
