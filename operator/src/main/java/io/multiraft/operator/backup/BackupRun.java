@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -46,7 +47,7 @@ import java.util.function.Predicate;
 public final class BackupRun {
   private static final Duration LONGEST = Duration.ofHours(1);
 
-  /** A backup waits no longer for the nodes: if their RaftCluster is missing, none is connected. */
+  /** Backups wait no longer for the nodes: if their RaftCluster is missing, none is connected. */
   private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(30);
 
   private static final long LOOK_AGAIN_MILLIS = 100;
@@ -58,6 +59,7 @@ public final class BackupRun {
   private final NodeAccess access;
   private final StorageFactory storages;
   private final BiPredicate<String, String> isAwaited;
+  private final AtomicReference<Long> firstRunNanos = new AtomicReference<>();
 
   BackupRun(
       KubernetesClient client,
@@ -283,7 +285,8 @@ public final class BackupRun {
 
   /** A backup that came due while no operator ran begins before anything is known of the nodes. */
   private void awaitFirstContact(ClusterKey cluster) throws InterruptedIOException {
-    long deadlineNanos = System.nanoTime() + LONGEST_CONNECTING.toNanos();
+    firstRunNanos.compareAndSet(null, System.nanoTime());
+    long deadlineNanos = firstRunNanos.get() + LONGEST_CONNECTING.toNanos();
     try {
       while (isConnecting(cluster) && System.nanoTime() - deadlineNanos < 0) {
         Thread.sleep(LOOK_AGAIN_MILLIS);
