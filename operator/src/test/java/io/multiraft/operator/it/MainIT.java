@@ -4,14 +4,18 @@ import static io.multiraft.operator.it.World.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The operator as a process. */
 class MainIT {
   @TempDir private Path directory;
+  @AutoClose private final Socket notListening = new Socket();
 
   @Test
   void takesTheLeaseWorksAndEndsOnSignal() throws Exception {
@@ -159,8 +163,12 @@ class MainIT {
     }
   }
 
-  private static String nowhere() throws IOException {
-    return ApiServer.get().kubeConfig().replaceAll("https://127.0.0.1:\\d+", "https://127.0.0.1:1");
+  /** A kubeconfig with a port that refuses connections, and that nobody else can take. */
+  private String nowhere() throws IOException {
+    notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+    return ApiServer.get()
+        .kubeConfig()
+        .replaceAll("https://127.0.0.1:\\d+", "https://127.0.0.1:" + notListening.getLocalPort());
   }
 
   @Test

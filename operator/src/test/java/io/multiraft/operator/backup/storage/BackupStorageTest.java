@@ -13,7 +13,6 @@ import io.multiraft.operator.fake.FakeFleet;
 import io.multiraft.operator.fake.FakeS3;
 import io.multiraft.operator.fake.FakeS3.Upload;
 import java.io.ByteArrayInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
