@@ -4,7 +4,7 @@ import io.javaoperatorsdk.operator.health.EventSourceHealthIndicator;
 import io.javaoperatorsdk.operator.health.InformerWrappingEventSourceHealthIndicator;
 import io.javaoperatorsdk.operator.health.Status;
 import java.time.Duration;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -27,7 +27,7 @@ final class WatchHealth {
   /** Whether a watch of these sources has been down at each call for longer than a renewal. */
   synchronized boolean hasFailed(Stream<EventSourceHealthIndicator> sources) {
     long now = nanoClock.getAsLong();
-    Map<EventSourceHealthIndicator, Long> down = new IdentityHashMap<>();
+    Map<EventSourceHealthIndicator, Long> down = new HashMap<>();
     sources
         .flatMap(WatchHealth::watches)
         .filter(watch -> watch.getStatus() == Status.UNHEALTHY)
