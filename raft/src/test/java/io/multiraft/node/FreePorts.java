@@ -6,7 +6,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +21,7 @@ public final class FreePorts {
   /** Listens on the first port of the range until the JVM ends, which reserves the others. */
   private static final ServerSocket RESERVATION = reserve();
 
-  private static final AtomicInteger TAKEN = new AtomicInteger();
+  private static int taken;
 
   private FreePorts() {}
 
@@ -38,9 +37,9 @@ public final class FreePorts {
   }
 
   /** Returns a free port that was not returned recently. */
-  public static int next() {
+  public static synchronized int next() {
     for (int tries = 1; tries < RANGE; tries++) {
-      int offset = 1 + Math.floorMod(TAKEN.getAndIncrement(), RANGE - 1);
+      int offset = 1 + taken++ % (RANGE - 1);
       // Not a listener: a process that another thread starts now would hold it open for a moment.
       try (Socket free = new Socket()) {
         free.setReuseAddress(true);
@@ -55,8 +54,11 @@ public final class FreePorts {
     throw new IllegalStateException("no port is free after " + RESERVATION.getLocalPort());
   }
 
-  /** Returns several free ports. */
-  public static List<Integer> next(int count) {
+  /**
+   * Returns several free ports. No other thread takes one between them: callers that need
+   * consecutive ports would ask again until the range starts over, and get each other's.
+   */
+  public static synchronized List<Integer> next(int count) {
     return Stream.generate(FreePorts::next).limit(count).toList();
   }
 }

@@ -83,9 +83,22 @@ class DevCommandIT {
         .until(
             () -> {
               String seen = Files.readString(screen());
-              assertThat(process.isAlive()).as(seen).isTrue();
+              assertThat(process.isAlive()).withFailMessage(() -> seen + logs()).isTrue();
               return seen.contains("Ctrl-C");
             });
+  }
+
+  /** They are deleted with the directory, also after a failure. */
+  private String logs() {
+    StringBuilder all = new StringBuilder();
+    try (var logs = Files.newDirectoryStream(directory.resolve("data"), "*.log")) {
+      for (Path log : logs) {
+        all.append(log.getFileName()).append(":\n").append(Files.readString(log));
+      }
+    } catch (IOException e) {
+      all.append(e);
+    }
+    return all.toString();
   }
 
   private static String putAndGet(int port, String key, String value) {
