@@ -21,7 +21,6 @@ import io.multiraft.operator.observe.NodeView;
 import io.multiraft.operator.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -36,7 +35,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
@@ -47,11 +45,6 @@ import java.util.function.Predicate;
 public final class BackupRun {
   private static final Duration LONGEST = Duration.ofHours(1);
 
-  /** Backups wait no longer for the nodes: if their RaftCluster is missing, none is connected. */
-  private static final Duration LONGEST_CONNECTING = Duration.ofSeconds(30);
-
-  private static final long LOOK_AGAIN_MILLIS = 100;
-
   /** Each may take minutes to fail. */
   private static final int MAX_ASKED_MEMBERS = 3;
 
@@ -59,7 +52,7 @@ public final class BackupRun {
   private final NodeAccess access;
   private final StorageFactory storages;
   private final BiPredicate<String, String> isAwaited;
-  private final AtomicReference<Long> firstRunNanos = new AtomicReference<>();
+  private final StartupWait startup = new StartupWait(System::nanoTime);
 
   BackupRun(
       KubernetesClient client,
@@ -283,20 +276,6 @@ public final class BackupRun {
         .filter(group -> !group.isMarkedForDeletion());
   }
 
-  /** A backup that came due while no operator ran begins before anything is known of the nodes. */
-  private void awaitFirstContact(ClusterKey cluster) throws InterruptedIOException {
-    firstRunNanos.compareAndSet(null, System.nanoTime());
-    long deadlineNanos = firstRunNanos.get() + LONGEST_CONNECTING.toNanos();
-    try {
-      while (isConnecting(cluster) && System.nanoTime() - deadlineNanos < 0) {
-        Thread.sleep(LOOK_AGAIN_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the operator is stopping");
-    }
-  }
-
   private boolean isConnecting(ClusterKey cluster) {
     return !access.observer().follows(cluster)
         || access.observer().views(cluster).stream()
@@ -312,7 +291,7 @@ public final class BackupRun {
     Integer id = group.getStatus() == null ? null : group.getStatus().groupId();
     String uid = group.getMetadata().getUid();
     if (id != null) {
-      awaitFirstContact(cluster);
+      startup.waitWhile(() -> isConnecting(cluster));
     }
     record Seat(NodeView view, GroupDocument document) {}
     List<NodeView> views = access.observer().views(cluster);
