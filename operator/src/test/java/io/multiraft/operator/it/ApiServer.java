@@ -126,6 +126,15 @@ final class ApiServer {
         .replaceFirst("client-key: .*", "");
   }
 
+  /** The same, through a forwarder to its {@link #port}. */
+  String kubeConfig(String token, Forwarder forwarder) {
+    return kubeConfig(token).replace("127.0.0.1:" + port(), "127.0.0.1:" + forwarder.port());
+  }
+
+  int port() {
+    return Integer.parseInt(kubeConfig.replaceAll("(?s).*https://127.0.0.1:(\\d+).*", "$1"));
+  }
+
   /** A client of an administrator, with interceptors of its requests. */
   KubernetesClient client(Interceptor... interceptors) {
     return client(Config.fromKubeconfig(kubeConfig), interceptors);

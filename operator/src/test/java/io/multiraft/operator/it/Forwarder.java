@@ -21,6 +21,7 @@ final class Forwarder implements AutoCloseable {
   private final Set<Socket> open = Collections.synchronizedSet(new HashSet<>());
   private final Set<Socket> lost = Collections.synchronizedSet(new HashSet<>());
   private volatile boolean cut;
+  private volatile boolean refuses;
 
   Forwarder(int serverPort) throws IOException {
     this.serverPort = serverPort;
@@ -45,6 +46,18 @@ final class Forwarder implements AutoCloseable {
     loseConnections();
   }
 
+  /** Closes all connections, and new ones at once, as when the server's process has ended. */
+  void refuse() {
+    refuses = true;
+    closeConnections();
+  }
+
+  private void closeConnections() {
+    synchronized (open) {
+      open.forEach(Forwarder::close);
+    }
+  }
+
   private static void start(Runnable task) {
     Thread thread = new Thread(task, "forwarder");
     thread.setDaemon(true);
@@ -60,6 +73,9 @@ final class Forwarder implements AutoCloseable {
         open.add(server);
         if (cut) {
           loseConnections();
+        }
+        if (refuses) {
+          closeConnections();
         }
         start(() -> copy(client, server));
         start(() -> copy(server, client));
@@ -101,8 +117,6 @@ final class Forwarder implements AutoCloseable {
   @Override
   public void close() throws IOException {
     listener.close();
-    synchronized (open) {
-      open.forEach(Forwarder::close);
-    }
+    closeConnections();
   }
 }

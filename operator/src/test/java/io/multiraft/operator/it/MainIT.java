@@ -19,18 +19,13 @@ class MainIT {
 
   @Test
   void takesTheLeaseWorksAndEndsOnSignal() throws Exception {
-    int apiServer =
-        Integer.parseInt(
-            ApiServer.get().kubeConfig().replaceAll("(?s).*https://127.0.0.1:(\\d+).*", "$1"));
     try (World world = new World();
-        Forwarder forwarder = new Forwarder(apiServer)) {
+        Forwarder forwarder = new Forwarder(ApiServer.get().port())) {
       try (OperatorProcess operator =
           new OperatorProcess(
               directory,
               "operator",
-              ApiServer.get()
-                  .kubeConfig(world.operatorToken())
-                  .replace("127.0.0.1:" + apiServer, "127.0.0.1:" + forwarder.port()),
+              ApiServer.get().kubeConfig(world.operatorToken(), forwarder),
               "--watch-namespace",
               world.namespace(),
               "--leader-election-namespace",
@@ -72,6 +67,26 @@ class MainIT {
             .contains("Ready: All 3 members serve")
             .doesNotContainIgnoringCase("forbidden");
       }
+    }
+  }
+
+  @Test
+  void failsItsLivenessProbeWhenItsWatchesStayDown() throws Exception {
+    try (World world = new World();
+        Forwarder forwarder = new Forwarder(ApiServer.get().port());
+        OperatorProcess operator =
+            new OperatorProcess(
+                directory,
+                "operator",
+                ApiServer.get().kubeConfig(world.operatorToken(), forwarder),
+                "--watch-namespace",
+                world.namespace(),
+                "--api-server-timeout-seconds",
+                "900")) {
+      soon().until(operator::isReady);
+      forwarder.refuse();
+      soon().until(() -> !operator.passes("/livez"));
+      assertThat(operator.passes("/readyz")).as("the process still answers").isTrue();
     }
   }
 

@@ -40,17 +40,10 @@ class TwoOperatorsIT {
   void startBoth() throws Exception {
     world = new World();
     ApiServer server = ApiServer.get();
-    int port =
-        Integer.parseInt(server.kubeConfig().replaceAll("(?s).*https://127.0.0.1:(\\d+).*", "$1"));
-    forwarder = new Forwarder(port);
+    forwarder = new Forwarder(server.port());
     firstToken = world.operatorToken();
     secondToken = ChartRights.token(world.client(), world.namespace());
-    first =
-        start(
-            "first",
-            server
-                .kubeConfig(firstToken)
-                .replace("127.0.0.1:" + port, "127.0.0.1:" + forwarder.port()));
+    first = start("first", server.kubeConfig(firstToken, forwarder));
     soon().until(() -> isHeldBy("first"));
     second = start("second", server.kubeConfig(secondToken));
     soon().until(() -> first.isReady() && second.isReady()); // so the Deployment is available

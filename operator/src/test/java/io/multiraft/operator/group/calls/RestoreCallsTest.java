@@ -55,6 +55,7 @@ class RestoreCallsTest {
   private final BlockingQueue<CompletableFuture<Void>> answers = new LinkedBlockingQueue<>();
   private final BlockingQueue<GroupName> ended = new LinkedBlockingQueue<>();
   private final AtomicInteger opened = new AtomicInteger();
+  private volatile boolean endsTheCallFirst;
   private final AdminApi api =
       (AdminApi)
           Proxy.newProxyInstance(
@@ -96,6 +97,9 @@ class RestoreCallsTest {
 
   private CompletableFuture<Void> send(InputStream backup) throws InterruptedException {
     try {
+      if (endsTheCallFirst) {
+        backup.close();
+      }
       backup.readAllBytes();
       return answers.take();
     } catch (IOException e) {
@@ -199,6 +203,16 @@ class RestoreCallsTest {
     storage.add(() -> closed);
     awaitEnd();
     assertThat(calls.failure("u")).contains("it cannot be read: Stream closed");
+  }
+
+  /** The HTTP client closes the backup when its call fails, which ends a read that is under way. */
+  @Test
+  void doesNotBlameTheStorageForAReadAfterTheCallHasFailed() {
+    endsTheCallFirst = true;
+    restoreAgain(1);
+    storage.add(InputStream::nullInputStream);
+    awaitEnd();
+    assertThat(calls.failure("u").orElseThrow()).startsWith("demo-0: ");
   }
 
   @Test
