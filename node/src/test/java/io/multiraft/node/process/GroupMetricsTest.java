@@ -32,6 +32,9 @@ class GroupMetricsTest {
   private final KeyValueStateMachine store = new KeyValueStateMachine();
   private long now = 1;
 
+  /** A field, since the registry refers to the values weakly. */
+  private GroupMetrics meters = new GroupMetrics(registry, this::usage, Set.of());
+
   private List<GroupUsage> usage() {
     List<GroupUsage> all = new ArrayList<>();
     for (int id = 0; id < GROUPS; id++) {
@@ -69,11 +72,7 @@ class GroupMetricsTest {
         Map.of());
   }
 
-  private GroupMetrics meters(String... chosen) {
-    return new GroupMetrics(registry, this::usage, Set.of(chosen));
-  }
-
-  private void refresh(GroupMetrics meters) {
+  private void refresh() {
     now += MINUTE;
     meters.refresh(now);
   }
@@ -89,7 +88,7 @@ class GroupMetricsTest {
     for (int id = 500; id < 510; id++) {
       writes[id] = id;
     }
-    refresh(meters());
+    refresh();
     assertThat(groupsOf("multiraft.top.groups.writes"))
         .hasSize(10)
         .contains("g500.default", "g509.default");
@@ -103,28 +102,26 @@ class GroupMetricsTest {
     for (int id = 0; id < 10; id++) {
       writes[id] = 10_000;
     }
-    GroupMetrics meters = meters();
-    refresh(meters);
+    refresh();
     writes[77] = 9_000;
-    refresh(meters);
+    refresh();
     assertThat(groupsOf("multiraft.top.groups.writes"))
         .as("fewer than the others, which were busy a minute ago")
         .doesNotContain("g77.default");
     writes[77] = 20_000;
-    refresh(meters);
+    refresh();
     assertThat(groupsOf("multiraft.top.groups.writes")).hasSize(10).contains("g77.default");
   }
 
   /** Each series that ever existed stays in Prometheus for hours. */
   @Test
   void equallyBusyGroupsKeepTheirPlaces() {
-    GroupMetrics meters = meters();
     Set<String> ever = new HashSet<>();
     for (int minute = 0; minute < 60; minute++) {
       for (int id = 0; id < GROUPS; id++) {
         writes[id] += 600 + (id * 31 + minute * 17) % 60;
       }
-      refresh(meters);
+      refresh();
       ever.addAll(groupsOf("multiraft.top.groups.writes"));
     }
     assertThat(ever).hasSize(10);
@@ -132,11 +129,10 @@ class GroupMetricsTest {
 
   @Test
   void momentaryLagIsNoReason() {
-    GroupMetrics meters = meters();
     lags[99] = 50;
-    refresh(meters);
+    refresh();
     assertThat(groupsOf("multiraft.top.groups.lag")).doesNotContain("g99.default");
-    refresh(meters);
+    refresh();
     assertThat(groupsOf("multiraft.top.groups.lag")).contains("g99.default");
     Gauge lag = registry.get("multiraft.top.groups.lag").tag("group_id", "99").gauge();
     assertThat(lag.value()).isEqualTo(50);
@@ -144,11 +140,10 @@ class GroupMetricsTest {
 
   @Test
   void seriesAreLimited() {
-    GroupMetrics meters = meters();
     for (int minute = 0; minute < 100; minute++) {
       writes[minute * 7] += 1_000_000L * minute;
       lags[minute * 9] = minute * 1_000L;
-      refresh(meters);
+      refresh();
       assertThat(registry.getMeters()).hasSize(40);
     }
   }
@@ -156,8 +151,8 @@ class GroupMetricsTest {
   @Test
   void chosenGroupHasMetricsOfItsOwn() {
     writes[4] = 3;
-    GroupMetrics meters = meters("g4.default", "absent.default");
-    refresh(meters);
+    meters = new GroupMetrics(registry, this::usage, Set.of("g4.default", "absent.default"));
+    refresh();
     List<String> own =
         registry.getMeters().stream()
             .map(Meter::getId)
