@@ -30,6 +30,9 @@ type client struct {
 	all *clientv3.Client
 	// each has one endpoint, to find out whether that server is ready.
 	each []*clientv3.Client
+	// others are like separate programs. They stay connected once they were needed.
+	others []store
+	secure *tls.Config
 	// groups name a group of Multiraft in each request; etcd ignores that.
 	groups    []context.Context
 	compacted []int64
@@ -43,7 +46,7 @@ func connect(servers []string, groups int, secure *tls.Config) (*client, error) 
 	if err != nil {
 		return nil, err
 	}
-	c := &client{all: all}
+	c := &client{all: all, secure: secure}
 	for _, server := range servers {
 		one, err := dial(secure, server)
 		if err != nil {
@@ -71,6 +74,21 @@ func dial(secure *tls.Config, servers ...string) (*clientv3.Client, error) {
 		Logger:      zap.NewNop(),
 		DialOptions: []grpc.DialOption{reconnect},
 	})
+}
+
+// separate returns so many clients, each connected to all endpoints.
+func (c *client) separate(count int) ([]store, error) {
+	for len(c.others) < count {
+		all, err := dial(c.secure, c.all.Endpoints()...)
+		if err == nil {
+			err = awaitRead(c.groups[0], all)
+		}
+		if err != nil {
+			return nil, err
+		}
+		c.others = append(c.others, &client{all: all, groups: c.groups})
+	}
+	return c.others[:count], nil
 }
 
 // awaitLeaders returns once every server answers a linearizable read of every group.

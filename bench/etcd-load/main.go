@@ -6,7 +6,8 @@
 // In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
 // watches open. "step" does the next step with a large store; after the last, its answer is empty.
 // "fill" only puts its keys, which are put again steadily from "start-writes" to "stop-writes".
-// "values N" sets the bytes of a value for the next rounds.
+// "values N" sets the bytes of a value for the next rounds, and "clients N" gives each of their first
+// N outstanding requests a client with its own connections.
 package main
 
 import (
@@ -92,6 +93,11 @@ func execute(client *client, load *workload, large *largeStore, line string) (st
 	}
 	if _, err := fmt.Sscanf(line, "values %d", &load.valueBytes); err == nil {
 		return "", nil
+	}
+	var clients int
+	if _, err := fmt.Sscanf(line, "clients %d", &clients); err == nil {
+		load.ownStores, err = client.separate(clients)
+		return "", err
 	}
 	var watches int
 	if _, err := fmt.Sscanf(line, "watch %d", &watches); err == nil {

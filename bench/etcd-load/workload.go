@@ -35,6 +35,7 @@ type store interface {
 // value and the number of writes of every key are known and every read can be checked.
 type workload struct {
 	store      store
+	ownStores  []store // for the first slots of the next rounds
 	groups     int
 	valueBytes int             // of the next rounds
 	slots      map[int][]*slot // by the size of their values
@@ -62,9 +63,15 @@ func (w *workload) run(kind request, outstanding int, duration time.Duration) (r
 		value := make([]byte, w.valueBytes)
 		rand.New(rand.NewSource(int64(number))).Read(value)
 		key := fmt.Sprintf("%04d-%06d", w.valueBytes, number)
-		slots = append(slots, &slot{store: w.store, group: number % w.groups, key: key, value: value})
+		slots = append(slots, &slot{group: number % w.groups, key: key, value: value})
 	}
 	w.slots[w.valueBytes] = slots
+	for number, s := range slots {
+		s.store = w.store
+		if number < len(w.ownStores) {
+			s.store = w.ownStores[number]
+		}
+	}
 	return runRound(outstanding, duration, func(number int) error { return slots[number].send(kind) })
 }
 

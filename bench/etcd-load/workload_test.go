@@ -75,6 +75,26 @@ func TestValuesOfAnotherSizeHaveTheirOwnKey(t *testing.T) {
 	}
 }
 
+func TestASlotUsesItsOwnClientOnlyWhileItHasOne(t *testing.T) {
+	load, shared := writtenTwice(t)
+	putTo := func(wanted, other *oneKey) {
+		before, otherBefore := len(wanted.versions), len(other.versions)
+		for len(wanted.versions) == before {
+			if _, err := load.run(put, 1, time.Millisecond); err != nil {
+				t.Fatal(err)
+			}
+			if len(other.versions) != otherBefore {
+				t.Fatal("the put went through the other client")
+			}
+		}
+	}
+	own := &oneKey{}
+	load.ownStores = []store{own}
+	putTo(own, shared)
+	load.ownStores = nil
+	putTo(shared, own)
+}
+
 func TestAListWithoutTheKeyIsFound(t *testing.T) {
 	load, _ := writtenTwice(t)
 	if _, err := load.run(list, 1, time.Minute); err == nil {

@@ -114,6 +114,7 @@ final class Cluster implements AutoCloseable {
   Finding.Round run(Sheet sheet, int millis) throws IOException, InterruptedException {
     if (Sheet.ETCD_API.contains(kind)) {
       command("values " + sheet.valueBytes());
+      command("clients " + (sheet.hasOwnClients() ? sheet.outstanding() : 0));
     }
     if (sheet.watches() > 0) {
       command("watch " + sheet.watches());

@@ -19,6 +19,7 @@ import java.util.Set;
  * @param outstanding requests under way at any time, spread evenly over the groups
  * @param watches open meanwhile, each in a stream of its own, of keys that nobody writes
  * @param valueBytes other than {@link #USUAL_VALUE_BYTES} only for etcd's API
+ * @param hasOwnClients whether each outstanding request has a client with its own connections
  * @param systems that do it
  */
 record Sheet(
@@ -28,6 +29,7 @@ record Sheet(
     int outstanding,
     int watches,
     int valueBytes,
+    boolean hasOwnClients,
     Set<SystemKind> systems) {
   /** Asked through the same client, so they are compared with each other. */
   static final Set<SystemKind> ETCD_API = Set.of(MULTIRAFT, ETCD);
@@ -49,11 +51,13 @@ record Sheet(
           new Sheet("lists-64", Request.LIST, 1, 64, ETCD_API),
           new Sheet("txns-1", Request.TXN, 1, 1, ETCD_API),
           new Sheet("txns-64", Request.TXN, 1, 64, ETCD_API),
-          new Sheet("watches-64", Request.PUT, 1, 64, 2_000, USUAL_VALUE_BYTES, ETCD_API),
-          new Sheet("puts-8k", Request.PUT, 1, 64, 0, 8 << 10, ETCD_API),
-          new Sheet("puts-128k", Request.PUT, 1, 16, 0, 128 << 10, ETCD_API),
-          new Sheet("puts-1m", Request.PUT, 1, 8, 0, 1 << 20, ETCD_API),
-          new Sheet("gets-128k", Request.GET, 1, 16, 0, 128 << 10, ETCD_API),
+          new Sheet("watches-64", Request.PUT, 1, 64, 2_000, USUAL_VALUE_BYTES, false, ETCD_API),
+          new Sheet("clients-512", Request.PUT, 1, 512, 0, USUAL_VALUE_BYTES, true, ETCD_API),
+          new Sheet("clients-gets-512", Request.GET, 1, 512, 0, USUAL_VALUE_BYTES, true, ETCD_API),
+          new Sheet("puts-8k", Request.PUT, 1, 64, 0, 8 << 10, false, ETCD_API),
+          new Sheet("puts-128k", Request.PUT, 1, 16, 0, 128 << 10, false, ETCD_API),
+          new Sheet("puts-1m", Request.PUT, 1, 8, 0, 1 << 20, false, ETCD_API),
+          new Sheet("gets-128k", Request.GET, 1, 16, 0, 128 << 10, false, ETCD_API),
           new Sheet("events-1", Request.EVENT, 1, 1, ETCD_API),
           new Sheet("events-64", Request.EVENT, 1, 64, ETCD_API),
           new Sheet("fan-out-1", Request.FAN_OUT, 1, 1, ETCD_API),
@@ -66,7 +70,7 @@ record Sheet(
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
 
   Sheet(String name, Request request, int groups, int outstanding, Set<SystemKind> systems) {
-    this(name, request, groups, outstanding, 0, USUAL_VALUE_BYTES, systems);
+    this(name, request, groups, outstanding, 0, USUAL_VALUE_BYTES, false, systems);
   }
 
   /** The sheets with these names; without any, those of a whole run. */
@@ -85,11 +89,12 @@ record Sheet(
     if (groups > 1) {
       quick.retainAll(Set.of(LIBRARY));
     }
-    return new Sheet(name, request, groups, outstanding, watches, valueBytes, quick);
+    return new Sheet(name, request, groups, outstanding, watches, valueBytes, hasOwnClients, quick);
   }
 
   private boolean isPartOfWholeRun() {
     return !hasLargeValues()
+        && !hasOwnClients
         && Set.of(Request.PUT, Request.GET, Request.LIST, Request.TXN).contains(request);
   }
 
@@ -114,7 +119,7 @@ record Sheet(
   String title() {
     return String.format(
         Locale.ROOT,
-        "%s, %,d %s, %,d outstanding%s%s",
+        "%s, %,d %s, %,d %s%s%s",
         switch (request) {
           case PUT -> "puts";
           case GET -> "gets";
@@ -129,6 +134,7 @@ record Sheet(
         groups,
         groups == 1 ? "group" : "groups",
         outstanding,
+        hasOwnClients ? "clients" : "outstanding",
         watches == 0 ? "" : String.format(Locale.ROOT, ", %,d idle watches", watches),
         hasLargeValues()
             ? String.format(Locale.ROOT, ", values of %,d KiB", valueBytes >> 10)
