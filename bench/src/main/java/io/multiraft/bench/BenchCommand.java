@@ -30,7 +30,7 @@ public final class BenchCommand implements Callable<Integer> {
   private static final String COLD_START = "cold-start";
   private static final String LARGE_STORE = "large-store";
   private static final String ROLLOUT = "rollout";
-  private static final List<String> TLS_SYSTEMS = List.of("multiraft", "etcd");
+  private static final List<String> TLS_SYSTEMS = List.of("multiraft", "forwarded", "etcd");
   private static final int CLEAN_UP_SECONDS = 30;
 
   @Option(
@@ -59,12 +59,14 @@ public final class BenchCommand implements Callable<Integer> {
       split = ",",
       description =
           "Only these systems: multiraft, etcd, library, jraft, ratis. Also single, the library in"
-              + " single-group mode; compare it with library for the cost of a shared port.")
+              + " single-group mode; compare it with library for the cost of a shared port. And forwarded:"
+              + " as multiraft, but through a fourth node that has no members.")
   private List<String> systems = List.of();
 
   @Option(
       names = "--tls",
-      description = "Mutual TLS, as in clusters of the operator. Only for multiraft and etcd.")
+      description =
+          "Mutual TLS, as in clusters of the operator. Only for multiraft, forwarded and etcd.")
   private boolean tls;
 
   @Option(
@@ -142,7 +144,10 @@ public final class BenchCommand implements Callable<Integer> {
       return CommandLine.ExitCode.OK;
     }
     if (systems.isEmpty()) {
-      systems = tls ? TLS_SYSTEMS : List.of("multiraft", "etcd", "library", "jraft", "ratis");
+      systems =
+          tls
+              ? List.of("multiraft", "etcd")
+              : List.of("multiraft", "etcd", "library", "jraft", "ratis");
     }
     Plan plan =
         new Plan(

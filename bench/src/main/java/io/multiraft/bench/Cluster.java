@@ -27,7 +27,7 @@ final class Cluster implements AutoCloseable {
 
   private final SystemKind kind;
   private final int groups;
-  private final Endpoints endpoints = Endpoints.free(Servers.COUNT);
+  private final Endpoints endpoints;
   private final Http http;
   private final Metrics metrics;
   private final LoadProcess load;
@@ -39,13 +39,14 @@ final class Cluster implements AutoCloseable {
       throws IOException {
     this.kind = kind;
     this.groups = groups;
+    endpoints = Endpoints.free(kind.servers());
     http = options.tls().isPresent() ? Http.over(options.tls().get()) : Http.plainText();
     metrics = new Metrics(http);
     Files.createDirectories(directory);
     MultiraftAdmin.writeToken(directory);
     load =
         new LoadProcess(
-            kind.loadCommand(home, endpoints.clients(), groups, options.tls()),
+            kind.loadCommand(home, endpoints, groups, options.tls()),
             directory.resolve("load.log"));
     startNanos = System.nanoTime();
     try {
@@ -77,8 +78,8 @@ final class Cluster implements AutoCloseable {
         awaitPort(server);
       }
     }
-    if (kind == SystemKind.MULTIRAFT) {
-      new MultiraftAdmin(http, endpoints.clients()).createGroups(groups);
+    if (kind.runsNodeProgram()) {
+      new MultiraftAdmin(http, endpoints.members()).createGroups(groups);
     }
     command("ready");
   }
@@ -135,7 +136,7 @@ final class Cluster implements AutoCloseable {
             (load.cpuNanos() - loadCpu) / requests / 1e3,
             (wakeUps(after) - wakeUps(before)) / requests,
             kind.syncsMetric().isPresent()
-                ? (syncs() - syncs) / (double) Servers.COUNT / requests
+                ? (syncs() - syncs) / (double) Servers.MEMBERS / requests
                 : Double.NaN);
     if (sheet.watches() > 0) {
       command("watch 0");

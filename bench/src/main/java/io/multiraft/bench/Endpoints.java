@@ -19,4 +19,9 @@ public record Endpoints(List<String> clients, List<String> peers) {
         List.copyOf(addresses.subList(0, servers)),
         List.copyOf(addresses.subList(servers, 2 * servers)));
   }
+
+  /** The first {@link #clients}: the servers that have a member of each group. */
+  List<String> members() {
+    return clients.subList(0, Servers.MEMBERS);
+  }
 }

@@ -22,7 +22,7 @@ final class Report {
   static String of(Results results) {
     Report report = new Report(results);
     report.machines();
-    report.comparison(List.of(SystemKind.MULTIRAFT, SystemKind.ETCD));
+    report.comparison(List.of(SystemKind.MULTIRAFT, SystemKind.FORWARDED, SystemKind.ETCD));
     report.comparison(
         List.of(SystemKind.LIBRARY, SystemKind.SINGLE, SystemKind.JRAFT, SystemKind.RATIS));
     report.manyGroups();

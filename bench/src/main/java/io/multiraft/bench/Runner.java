@@ -233,7 +233,7 @@ final class Runner {
   private void measureRollout(SystemKind kind) throws IOException, InterruptedException {
     try (Cluster cluster = start(kind, 1)) {
       cluster.fill();
-      for (int id = 1; id <= Servers.COUNT; id++) {
+      for (int id = 1; id <= Servers.MEMBERS; id++) {
         cluster.rest();
         record(cluster.restart(id));
       }

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 
 /** The server processes of one system, with their data and logs in one directory. */
 final class Servers implements AutoCloseable {
-  static final int COUNT = 3;
+  /** Of each group. */
+  static final int MEMBERS = 3;
+
   private static final int STOP_SECONDS = 30;
 
   private final SystemKind kind;
@@ -41,7 +43,7 @@ final class Servers implements AutoCloseable {
       throws IOException {
     Servers servers = new Servers(kind, directory);
     try {
-      for (int id = 1; id <= COUNT; id++) {
+      for (int id = 1; id <= kind.servers(); id++) {
         Path data = directory.resolve("data-" + id);
         deleteAll(data); // of a run that was cut off
         servers.start(
@@ -139,7 +141,7 @@ final class Servers implements AutoCloseable {
       processes.forEach(Process::destroyForcibly);
       Thread.currentThread().interrupt();
     }
-    for (int id = 1; id <= COUNT; id++) {
+    for (int id = 1; id <= kind.servers(); id++) {
       deleteAll(directory.resolve("data-" + id));
     }
     for (CpuLimit limit : limits) {

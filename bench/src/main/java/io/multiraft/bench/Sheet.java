@@ -1,6 +1,7 @@
 package io.multiraft.bench;
 
 import static io.multiraft.bench.SystemKind.ETCD;
+import static io.multiraft.bench.SystemKind.FORWARDED;
 import static io.multiraft.bench.SystemKind.JRAFT;
 import static io.multiraft.bench.SystemKind.LIBRARY;
 import static io.multiraft.bench.SystemKind.MULTIRAFT;
@@ -32,10 +33,10 @@ record Sheet(
     boolean hasOwnClients,
     Set<SystemKind> systems) {
   /** Asked through the same client, so they are compared with each other. */
-  static final Set<SystemKind> ETCD_API = Set.of(MULTIRAFT, ETCD);
+  static final Set<SystemKind> ETCD_API = Set.of(MULTIRAFT, FORWARDED, ETCD);
 
   private static final Set<SystemKind> EVERY =
-      Set.of(MULTIRAFT, ETCD, LIBRARY, SINGLE, JRAFT, RATIS);
+      Set.of(MULTIRAFT, FORWARDED, ETCD, LIBRARY, SINGLE, JRAFT, RATIS);
 
   private static final int USUAL_VALUE_BYTES = 256;
 

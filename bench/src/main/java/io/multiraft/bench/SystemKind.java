@@ -13,6 +13,10 @@ import java.util.Optional;
  */
 enum SystemKind {
   MULTIRAFT("Multiraft"),
+
+  /** The load only asks a fourth node, which has no members. */
+  FORWARDED("Multiraft (forwarded)"),
+
   ETCD("etcd"),
   LIBRARY("Multiraft (library)"),
   SINGLE("Multiraft (library, single-group mode)"),
@@ -46,10 +50,18 @@ enum SystemKind {
     return title;
   }
 
+  boolean runsNodeProgram() {
+    return this == MULTIRAFT || this == FORWARDED;
+  }
+
+  int servers() {
+    return this == FORWARDED ? Servers.MEMBERS + 1 : Servers.MEMBERS;
+  }
+
   /** The metric that counts the syncs of a server's log, if it has one. */
   Optional<String> syncsMetric() {
     return switch (this) {
-      case MULTIRAFT, LIBRARY, SINGLE -> Optional.of("multiraft_log_syncs_total");
+      case MULTIRAFT, FORWARDED, LIBRARY, SINGLE -> Optional.of("multiraft_log_syncs_total");
       case ETCD -> Optional.of("etcd_disk_wal_fsync_duration_seconds_count");
       case JRAFT, RATIS -> Optional.empty();
     };
@@ -67,7 +79,7 @@ enum SystemKind {
       return etcd(id, data, endpoints, tls);
     }
     List<String> addresses = endpoints.clients();
-    if (this == MULTIRAFT) {
+    if (runsNodeProgram()) {
       List<String> command =
           new ArrayList<>(
               List.of(
@@ -76,12 +88,16 @@ enum SystemKind {
                   "--node-id=" + id,
                   "--listen=" + addresses.get(id - 1),
                   "--token-file=" + data.resolveSibling(MultiraftAdmin.TOKEN_FILE)));
+      if (id > Servers.MEMBERS) {
+        command.add("--nodes=" + String.join(",", endpoints.members()));
+      }
       command.addAll(tls.map(Tls::nodeOptions).orElse(List.of("--plaintext-peers")));
       return command;
     }
     String mainClass =
         switch (this) {
-          case MULTIRAFT, ETCD -> throw new IllegalStateException("it has a command of its own");
+          case MULTIRAFT, FORWARDED, ETCD ->
+              throw new IllegalStateException("it has a command of its own");
           case LIBRARY, SINGLE -> "io.multiraft.bench.library.LibraryServer";
           case JRAFT -> "io.multiraft.bench.jraft.JraftServer";
           case RATIS -> "io.multiraft.bench.ratis.RatisServer";
@@ -119,18 +135,22 @@ enum SystemKind {
   }
 
   /** The command of the load process. */
-  List<String> loadCommand(Path home, List<String> addresses, int groups, Optional<Tls> tls) {
+  List<String> loadCommand(Path home, Endpoints endpoints, int groups, Optional<Tls> tls) {
     List<String> command = new ArrayList<>();
     command.addAll(
         switch (this) {
-          case MULTIRAFT, ETCD -> List.of(home.resolve("bench/target/etcd-load").toString());
+          case MULTIRAFT, FORWARDED, ETCD ->
+              List.of(home.resolve("bench/target/etcd-load").toString());
           case LIBRARY, SINGLE -> java(home, "io.multiraft.bench.library.LibraryClient");
           case JRAFT -> java(home, "io.multiraft.bench.jraft.JraftClient");
           case RATIS -> java(home, "io.multiraft.bench.ratis.RatisClient");
         });
     tls.ifPresent(files -> command.addAll(files.loadOptions(groups)));
     command.add(Integer.toString(groups));
-    command.addAll(addresses);
+    command.addAll(
+        this == FORWARDED
+            ? List.of(endpoints.clients().get(Servers.MEMBERS))
+            : endpoints.members());
     return command;
   }
 

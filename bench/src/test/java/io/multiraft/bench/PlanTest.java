@@ -2,6 +2,7 @@ package io.multiraft.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class PlanTest {
         starts,
         starts,
         starts,
-        List.of(SystemKind.values()),
+        List.copyOf(EnumSet.complementOf(EnumSet.of(SystemKind.FORWARDED))),
         1,
         1,
         1,

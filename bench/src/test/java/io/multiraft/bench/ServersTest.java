@@ -30,7 +30,7 @@ class ServersTest {
     Path log = home.resolve("server-2.log");
     try (Servers servers =
         Servers.start(
-            SystemKind.MULTIRAFT, home, home, Endpoints.free(Servers.COUNT), 1, options)) {
+            SystemKind.MULTIRAFT, home, home, Endpoints.free(Servers.MEMBERS), 1, options)) {
       await().until(() -> Files.readString(log).endsWith("\n"));
 
       servers.stop(2);
@@ -43,14 +43,27 @@ class ServersTest {
   }
 
   @Test
+  void forwardedLoadOnlyAsksAFourthNodeThatKnowsTheOthers() throws IOException {
+    SystemKind kind = SystemKind.FORWARDED;
+    Endpoints endpoints = Endpoints.free(kind.servers());
+    String fourth = endpoints.clients().get(3);
+
+    assertThat(kind.serverCommand(home, 4, home, endpoints, 1, Optional.empty()))
+        .contains(
+            "--listen=" + fourth, "--nodes=" + String.join(",", endpoints.clients().subList(0, 3)));
+    assertThat(kind.loadCommand(home, endpoints, 1, Optional.empty())).endsWith("1", fourth);
+  }
+
+  @Test
   void eachServerRunsInItsOwnCgroup() throws IOException {
     Path cpu = Files.createDirectory(home.resolve("cpu"));
     Path run = Files.createDirectory(home.resolve("run"));
     ServerOptions options = new ServerOptions("", 0.25, home, Optional.empty());
 
     try (Servers servers =
-        Servers.start(SystemKind.MULTIRAFT, home, run, Endpoints.free(Servers.COUNT), 1, options)) {
-      for (int id = 1; id <= Servers.COUNT; id++) {
+        Servers.start(
+            SystemKind.MULTIRAFT, home, run, Endpoints.free(Servers.MEMBERS), 1, options)) {
+      for (int id = 1; id <= Servers.MEMBERS; id++) {
         Path log = run.resolve("server-" + id + ".log");
         await().until(() -> Files.readString(log).endsWith("\n"));
         Path cgroup = cpu.resolve("multiraft-bench-run-" + id);
