@@ -11,25 +11,29 @@ import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Acknowledges HTTP/2 pings late while responses are small. To measure the bandwidth, etcd's Go
- * client sends a ping with the first response after each acknowledgement: with one request at a
- * time, that would be a packet and a wake-up more for each. After large writes, where the bandwidth
- * matters, pings are acknowledged at once.
+ * Acknowledges late the HTTP/2 pings with which etcd's Go client measures the bandwidth. It sends
+ * one with the first response after each acknowledgement, so a connection with one request at a
+ * time would carry twice as many packets. The measurement only serves to enlarge the client's
+ * window, and is delayed only while little of that is used. Other pings pass at once.
  */
 public final class DelayedPings extends ChannelOutboundHandlerAdapter {
-  static final int MAX_DELAY_MILLIS = 20;
+  static final int MAX_DELAY_MILLIS = 1_000;
 
-  private static final int MAX_SMALL_WRITE_BYTES = 2 * 1024;
-  private static final int PING_BYTES = 8;
-  private static final int PING_FRAME_BYTES = Http2CodecUtil.FRAME_HEADER_LENGTH + PING_BYTES;
+  /** Half of the client's first window, which grows when two thirds of it are used. */
+  static final int MANY_BYTES = 32 * 1024;
+
+  /** The data of grpc-go's {@code bdpPing}, which has no timeout. */
+  private static final long BANDWIDTH_PING = 0x02041010090e0707L;
+
+  private static final int PING_FRAME_BYTES = Http2CodecUtil.FRAME_HEADER_LENGTH + Long.BYTES;
 
   /** The acknowledgement that waits, null if none does. A second one releases it. */
   private ByteBuf held;
 
   private ChannelPromise heldPromise;
 
-  /** Whether there was a large write since the last acknowledgement. */
-  private boolean sentLarge;
+  /** Since the last acknowledgement. */
+  private long sentBytes;
 
   private boolean flushScheduled;
 
@@ -39,25 +43,32 @@ public final class DelayedPings extends ChannelOutboundHandlerAdapter {
   @Override
   public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
     if (message instanceof ByteBuf bytes) {
-      if (restOfFrame > 0 || !acknowledgesPing(bytes)) {
-        sentLarge |= bytes.readableBytes() > MAX_SMALL_WRITE_BYTES;
+      if (restOfFrame > 0 || !acknowledgesBandwidthPing(bytes)) {
+        count(ctx, bytes.readableBytes());
         skipFrames(bytes);
-      } else if (held == null && !sentLarge) {
+      } else if (held == null && sentBytes < MANY_BYTES) {
         hold(ctx, bytes, promise);
         return;
       } else {
         release(ctx);
-        sentLarge = false;
       }
     }
     ctx.write(message, promise);
   }
 
-  private static boolean acknowledgesPing(ByteBuf frame) {
+  private static boolean acknowledgesBandwidthPing(ByteBuf frame) {
     int start = frame.readerIndex();
     return frame.readableBytes() == PING_FRAME_BYTES
         && frame.getByte(start + 3) == Http2FrameTypes.PING
-        && frame.getByte(start + 4) == Http2Flags.ACK;
+        && frame.getByte(start + 4) == Http2Flags.ACK
+        && frame.getLong(start + Http2CodecUtil.FRAME_HEADER_LENGTH) == BANDWIDTH_PING;
+  }
+
+  private void count(ChannelHandlerContext ctx, int bytes) {
+    if (held != null && sentBytes < MANY_BYTES && sentBytes + bytes >= MANY_BYTES) {
+      ctx.executor().execute(() -> flushHeld(ctx)); // not within a frame or a block of headers
+    }
+    sentBytes += bytes;
   }
 
   /** The header of a frame is never split between writes. */
@@ -74,12 +85,16 @@ public final class DelayedPings extends ChannelOutboundHandlerAdapter {
     heldPromise = promise;
     if (!flushScheduled) {
       flushScheduled = true;
-      ctx.executor().schedule(() -> flushHeld(ctx), MAX_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+      ctx.executor().schedule(() -> timeIsUp(ctx), MAX_DELAY_MILLIS, TimeUnit.MILLISECONDS);
     }
   }
 
-  private void flushHeld(ChannelHandlerContext ctx) {
+  private void timeIsUp(ChannelHandlerContext ctx) {
     flushScheduled = false;
+    flushHeld(ctx);
+  }
+
+  private void flushHeld(ChannelHandlerContext ctx) {
     if (held != null) {
       release(ctx);
       ctx.flush();
@@ -87,6 +102,7 @@ public final class DelayedPings extends ChannelOutboundHandlerAdapter {
   }
 
   private void release(ChannelHandlerContext ctx) {
+    sentBytes = 0;
     if (held != null) {
       ByteBuf frame = held;
       held = null;

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DelayedPingsTest {
-  private static final String PING_ACK = "000008" + "06" + "01" + "00000000" + "0123456789abcdef";
-  private static final String OTHER_ACK = "000008" + "06" + "01" + "00000000" + "0000000000000001";
+  private static final String PING_ACK = "000008" + "06" + "01" + "00000000" + "02041010090e0707";
+  private static final String KEEPALIVE_ACK =
+      "000008" + "06" + "01" + "00000000" + "0000000000000000";
   private static final String SETTINGS_ACK = "000000" + "04" + "01" + "00000000";
 
   private final EmbeddedChannel channel = new EmbeddedChannel(new DelayedPings());
@@ -61,6 +62,10 @@ class DelayedPingsTest {
     return "%06x".formatted(length) + "00" + "00" + "00000001";
   }
 
+  private static String data(int length) {
+    return dataHeader(length) + "00".repeat(length);
+  }
+
   @Test
   void otherFramesPassTheAcknowledgement() {
     for (int i = 0; i < 2; i++) {
@@ -70,26 +75,55 @@ class DelayedPingsTest {
     }
   }
 
+  /** Clients close a connection whose keepalive ping is answered too late. */
+  @Test
+  void otherPingsAreAcknowledgedAtOnce() {
+    assertThat(send(KEEPALIVE_ACK)).isEqualTo(KEEPALIVE_ACK);
+    assertThat(send(PING_ACK, KEEPALIVE_ACK)).isEqualTo(KEEPALIVE_ACK);
+    assertThat(sentAfterDelay()).isEqualTo(PING_ACK);
+  }
+
   @Test
   void onlyOneAcknowledgementWaits() {
-    assertThat(send(PING_ACK, OTHER_ACK)).isEqualTo(PING_ACK + OTHER_ACK);
+    assertThat(send(PING_ACK, PING_ACK)).isEqualTo(PING_ACK + PING_ACK);
     assertThat(sentAfterDelay()).isEmpty();
   }
 
   /** Otherwise the client would believe that the connection is slow. */
   @Test
-  void acknowledgesPingAtOnceAfterLargeResponse() {
-    send(dataHeader(3_000), "00".repeat(3_000));
+  void acknowledgesPingAtOnceAfterManyBytes() {
+    send(data(DelayedPings.MANY_BYTES / 2), data(DelayedPings.MANY_BYTES / 2));
     assertThat(send(PING_ACK)).isEqualTo(PING_ACK);
     assertThat(send(PING_ACK)).isEmpty();
     assertThat(sentAfterDelay()).isEqualTo(PING_ACK);
   }
 
+  /** Until then, the client cannot enlarge its window. */
+  @Test
+  void manyBytesEndTheDelay() {
+    String half = data(DelayedPings.MANY_BYTES / 2);
+    for (int i = 0; i < 2; i++) {
+      assertThat(send(PING_ACK, half)).isEqualTo(half);
+      assertThat(send(half)).isEqualTo(half + PING_ACK);
+    }
+    assertThat(sentAfterDelay()).isEmpty();
+  }
+
+  /** No frame may come between those of one block of headers. */
+  @Test
+  void acknowledgementFollowsAllThatIsWrittenTogether() {
+    String headers = "008000" + "01" + "00" + "00000001" + "00".repeat(0x8000);
+    String continuation = "000001" + "09" + "04" + "00000001" + "00";
+    send(PING_ACK);
+    channel.writeOutbound(bytes(headers), bytes(continuation));
+    assertThat(sent()).isEqualTo(headers + continuation + PING_ACK);
+  }
+
   @Test
   void valueThatLooksLikeAnAcknowledgementStaysInItsFrame() {
     String before = SETTINGS_ACK + dataHeader(18) + "00";
-    assertThat(send(before, PING_ACK, OTHER_ACK)).isEqualTo(before + PING_ACK);
-    assertThat(sentAfterDelay()).isEqualTo(OTHER_ACK);
+    assertThat(send(before, PING_ACK, PING_ACK)).isEqualTo(before + PING_ACK);
+    assertThat(sentAfterDelay()).isEqualTo(PING_ACK);
   }
 
   @Test
