@@ -325,7 +325,7 @@ public final class EtcdServer implements AutoCloseable {
             origin,
             requests,
             new FairExecutor(workers, workerThreads),
-            forwarder.newClientChannels());
+            forwarder.newClientChannels(connection.eventLoop()));
     connection
         .pipeline()
         .addLast(incompleteMessages.watch(requests::bytes, requests::oldestRequest))
@@ -349,7 +349,7 @@ public final class EtcdServer implements AutoCloseable {
         connection,
         ConnectionOrigin.of(connection),
         new FairExecutor(workers, workerThreads),
-        forwarder.newClientChannels(),
+        forwarder.newClientChannels(connection.eventLoop()),
         leave,
         localChannel);
   }

@@ -23,6 +23,7 @@ import io.multiraft.node.kv.ClientId;
 import io.multiraft.node.port.HostPort;
 import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.port.tls.PeerTls;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -65,9 +66,11 @@ public final class CallForwarder implements AutoCloseable {
     return !nodes.isEmpty();
   }
 
-  /** Returns new connections to other nodes, for the calls of one client connection. */
-  public ClientChannels newClientChannels() {
-    return new ClientChannels(channels);
+  /**
+   * Returns new connections to other nodes, for the calls of one client connection on this loop.
+   */
+  public ClientChannels newClientChannels(EventLoop loop) {
+    return new ClientChannels(channels, loop);
   }
 
   /**

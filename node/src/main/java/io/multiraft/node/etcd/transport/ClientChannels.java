@@ -5,6 +5,7 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
+import io.netty.channel.EventLoop;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +22,16 @@ public final class ClientChannels implements AutoCloseable {
   private record Target(InetSocketAddress node, boolean streaming) {}
 
   private final NodeChannels channels;
+  private final EventLoop loop;
   private final Map<Target, ManagedChannel> open = new HashMap<>();
   private boolean closed;
 
-  public ClientChannels(NodeChannels channels) {
+  /**
+   * @param loop that of the client's connection, so that a call wakes no other thread
+   */
+  public ClientChannels(NodeChannels channels, EventLoop loop) {
     this.channels = channels;
+    this.loop = loop;
   }
 
   /** Returns the channel for calls of this method to a node. */
@@ -35,7 +41,7 @@ public final class ClientChannels implements AutoCloseable {
             || (method.getType() == MethodType.BIDI_STREAMING
                 && method != LeaseGrpc.getLeaseKeepAliveMethod());
     ManagedChannel channel =
-        open.computeIfAbsent(new Target(node, streams), target -> channels.open(node));
+        open.computeIfAbsent(new Target(node, streams), target -> channels.open(node, loop));
     if (closed) {
       channel.shutdownNow();
     }

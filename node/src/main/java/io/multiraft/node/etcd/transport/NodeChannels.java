@@ -10,6 +10,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -50,8 +51,13 @@ public final class NodeChannels {
 
   /** Opens a channel that connects on its first call and disconnects when idle. */
   public ManagedChannel open(InetSocketAddress node) {
+    return open(node, loops.next());
+  }
+
+  /** The same on one of this node's event loops, which also runs the channel's timers. */
+  ManagedChannel open(InetSocketAddress node, EventLoop loop) {
     return NettyChannelBuilder.forAddress(node)
-        .eventLoopGroup(loops)
+        .eventLoopGroup(loop)
         .channelFactory(this::connection)
         .withOption(ChannelOption.ALLOCATOR, ByteBufAllocator.DEFAULT) // not gRPC's own pool
         // connection() adds TLS, so that each connection uses the current certificate

@@ -35,6 +35,7 @@ import io.multiraft.node.etcd.transport.NodeChannels;
 import io.multiraft.node.etcd.transport.ReadBudget;
 import io.multiraft.node.etcd.transport.UnreadResponses;
 import io.multiraft.node.port.EventLoopGroups;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
@@ -214,7 +215,7 @@ class ForwardedCallTest {
   void workerPassesOnLargeResponseWithoutTheLock() throws Exception {
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       putLargeValue(locator, links);
       ClientPut client = new ClientPut(links);
       ForwardedCall<PutRequest, PutResponse> call = put(locator, client);
@@ -240,12 +241,39 @@ class ForwardedCallTest {
     }
   }
 
+  /** On another event loop, each call would wake two threads more. */
+  @Test
+  void smallResponseArrivesOnTheLoopOfItsClient() throws Exception {
+    EventLoopGroup several = EventLoopGroups.start(3, new DefaultThreadFactory("several"));
+    EventLoop own = several.next();
+    try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
+        GroupLocator locator = locator(node);
+        ClientChannels links = new ClientChannels(new NodeChannels(several), own)) {
+      putLargeValue(locator, links);
+      IncomingCall<RangeRequest, RangeResponse> client =
+          new IncomingCall<>(KVGrpc.getRangeMethod(), links);
+      CompletableFuture<Boolean> onOwnLoop = new CompletableFuture<>();
+      client.onResponse = response -> onOwnLoop.complete(own.inEventLoop());
+
+      own.execute(
+          () ->
+              forward(
+                  locator,
+                  client,
+                  RangeRequest.newBuilder().setKey(KEY).setKeysOnly(true).build()));
+
+      assertThat(onOwnLoop.get(1, TimeUnit.MINUTES)).isTrue();
+    } finally {
+      several.shutdownGracefully(0, 5, TimeUnit.SECONDS);
+    }
+  }
+
   @Test
   void callThatAnInterceptorHasClosedGoesNoFurther() throws Exception {
     InMemoryGroup group = new InMemoryGroup(7, "team-a");
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       putLargeValue(locator, links);
       // more than the streams of a connection, which would stay occupied
       for (int i = 0; i < 1_100; i++) {
@@ -263,7 +291,7 @@ class ForwardedCallTest {
   void largeRangeGoesToTheThreadsOfReads() throws Exception {
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       putLargeValue(locator, links);
       IncomingCall<RangeRequest, RangeResponse> client =
           new IncomingCall<>(KVGrpc.getRangeMethod(), links);
@@ -281,7 +309,7 @@ class ForwardedCallTest {
   void responseWithoutRoomDoesNotWaitForWorker() throws Exception {
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       putLargeValue(locator, links);
       ClientPut client = new ClientPut(links);
       client.unread.new Call().reserveWrite(UnreadResponses.MAX_WRITE_BYTES);
@@ -299,7 +327,7 @@ class ForwardedCallTest {
   void responseOfCancelledCallCountsUntilWorkerHasDroppedIt() throws Exception {
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       putLargeValue(locator, links);
       ClientPut client = new ClientPut(links);
       client.unread.new Call().reserveWrite(UnreadResponses.MAX_WRITE_BYTES - 1);
@@ -321,7 +349,7 @@ class ForwardedCallTest {
     group.silent = true;
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       CompletableFuture<GroupLocator.Location> place = find(locator);
       ForwardedCall<PutRequest, PutResponse> call = put(locator, links);
       await().atMost(60, TimeUnit.SECONDS).until(() -> group.unanswered.size() == 1);
@@ -338,7 +366,7 @@ class ForwardedCallTest {
   void callThatEndsWhileConnectingKeepsConnectionAndLocation(boolean timesOut) throws Exception {
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       CompletableFuture<GroupLocator.Location> place = find(locator);
       InetSocketAddress address = ((GroupLocator.Location.Node) place.join()).address();
       Channel connecting = links.channelFor(address, KVGrpc.getPutMethod());
@@ -367,7 +395,7 @@ class ForwardedCallTest {
   void searchesAgainWhenNodeFallsSilent() throws Exception {
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       CompletableFuture<GroupLocator.Location> place = find(locator);
       for (ClientPut client : List.of(new ClientPut(links), new ClientPut(links))) {
         put(locator, client);
@@ -405,7 +433,7 @@ class ForwardedCallTest {
     try (EtcdPort first = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         EtcdPort second = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(first, second);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       InetSocketAddress address = ((GroupLocator.Location.Node) find(locator).join()).address();
       Renewals answered = new Renewals(locator, links);
       Renewals unanswered = new Renewals(locator, links);
@@ -434,7 +462,7 @@ class ForwardedCallTest {
   void renewalsStayWithTheOnlyMemberThoughItIsSilent() throws Exception {
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, new InMemoryGroup(7, "team-a"));
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       CompletableFuture<GroupLocator.Location> place = find(locator);
       Renewals stream = new Renewals(locator, links);
       node.stopReading();
@@ -465,7 +493,7 @@ class ForwardedCallTest {
     try (EtcdPort first = new EtcdPort(Optional.empty(), 60_000, one);
         EtcdPort second = new EtcdPort(Optional.empty(), 60_000, other);
         GroupLocator locator = locator(first, second);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       GroupLocator.Location before = find(locator).join();
       await("a call finds no leader, and the other node answers in time")
           .atMost(60, TimeUnit.SECONDS)
@@ -479,7 +507,7 @@ class ForwardedCallTest {
     group.failure = new RaftException(RaftException.Reason.NO_LEADER, "it is cut off");
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       GroupLocator.Location before = find(locator).join();
       assertThat(afterFailedPut(locator, links)).isEqualTo(before);
     }
@@ -501,7 +529,7 @@ class ForwardedCallTest {
     group.silent = true;
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       find(locator);
       ClientPut client = new ClientPut(links);
       put(locator, client);
@@ -529,7 +557,7 @@ class ForwardedCallTest {
     group.failure = new RaftException(RaftException.Reason.STOPPED, "it has moved");
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       CompletableFuture<GroupLocator.Location> place = find(locator);
       put(locator, links);
       await().atMost(60, TimeUnit.SECONDS).until(() -> locator.locate(GROUP) != place);
@@ -542,7 +570,7 @@ class ForwardedCallTest {
     InMemoryGroup group = new InMemoryGroup(7, "team-a");
     try (EtcdPort node = new EtcdPort(Optional.empty(), 60_000, group);
         GroupLocator locator = locator(node);
-        ClientChannels links = new ClientChannels(channels)) {
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
       InetSocketAddress address = ((GroupLocator.Location.Node) find(locator).join()).address();
       ((ManagedChannel) links.channelFor(address, KVGrpc.getPutMethod())).shutdown();
       ClientPut client = new ClientPut(links);
@@ -556,7 +584,7 @@ class ForwardedCallTest {
   void endedCallCanDropItsNode() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       InetSocketAddress node = (InetSocketAddress) silent.getLocalSocketAddress();
-      ClientChannels links = new ClientChannels(channels);
+      ClientChannels links = new ClientChannels(channels, loops.next());
       CountDownLatch ended = new CountDownLatch(1);
       links
           .channelFor(node, KVGrpc.getPutMethod())
