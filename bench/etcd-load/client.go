@@ -30,8 +30,8 @@ type client struct {
 	all *clientv3.Client
 	// each has one endpoint, to find out whether that server is ready.
 	each []*clientv3.Client
-	// others are like separate programs. They stay connected once they were needed.
-	others []store
+	// others are like separate programs.
+	others []*clientv3.Client
 	secure *tls.Config
 	// groups name a group of Multiraft in each request; etcd ignores that.
 	groups    []context.Context
@@ -76,19 +76,27 @@ func dial(secure *tls.Config, servers ...string) (*clientv3.Client, error) {
 	})
 }
 
-// separate returns so many clients, each connected to all endpoints.
+// separate replaces the other clients by so many, each connected to all endpoints.
 func (c *client) separate(count int) ([]store, error) {
-	for len(c.others) < count {
-		all, err := dial(c.secure, c.all.Endpoints()...)
-		if err == nil {
-			err = awaitRead(c.groups[0], all)
+	for _, other := range c.others {
+		if err := other.Close(); err != nil {
+			return nil, err
 		}
+	}
+	c.others = nil
+	var stores []store
+	for range count {
+		other, err := dial(c.secure, c.all.Endpoints()...)
 		if err != nil {
 			return nil, err
 		}
-		c.others = append(c.others, &client{all: all, groups: c.groups})
+		c.others = append(c.others, other)
+		if err := awaitRead(c.groups[0], other); err != nil {
+			return nil, err
+		}
+		stores = append(stores, &client{all: other, groups: c.groups})
 	}
-	return c.others[:count], nil
+	return stores, nil
 }
 
 // awaitLeaders returns once every server answers a linearizable read of every group.

@@ -82,7 +82,7 @@ func (w *workload) allSlots() []*slot {
 // verify reads every key back.
 func (w *workload) verify() error {
 	for _, s := range w.allSlots() {
-		version, value, err := s.store.get(s.group, s.key)
+		version, value, err := w.store.get(s.group, s.key) // its own client may be closed
 		if err == nil {
 			err = s.check(version, value)
 		}

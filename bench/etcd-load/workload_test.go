@@ -95,6 +95,14 @@ func TestASlotUsesItsOwnClientOnlyWhileItHasOne(t *testing.T) {
 	putTo(shared, own)
 }
 
+func TestKeysAreReadBackThroughTheSharedClient(t *testing.T) {
+	load, key := writtenTwice(t)
+	load.slots[valueBytes][0].store = &oneKey{versions: key.versions, behind: 1}
+	if err := load.verify(); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestAListWithoutTheKeyIsFound(t *testing.T) {
 	load, _ := writtenTwice(t)
 	if _, err := load.run(list, 1, time.Minute); err == nil {

@@ -115,7 +115,9 @@ final class Cluster implements AutoCloseable {
   Finding.Round run(Sheet sheet, int millis) throws IOException, InterruptedException {
     if (Sheet.ETCD_API.contains(kind)) {
       command("values " + sheet.valueBytes());
-      command("clients " + (sheet.hasOwnClients() ? sheet.outstanding() : 0));
+    }
+    if (sheet.hasOwnClients()) {
+      command("clients " + sheet.outstanding());
     }
     if (sheet.watches() > 0) {
       command("watch " + sheet.watches());
@@ -140,6 +142,9 @@ final class Cluster implements AutoCloseable {
                 : Double.NaN);
     if (sheet.watches() > 0) {
       command("watch 0");
+    }
+    if (sheet.hasOwnClients()) {
+      command("clients 0");
     }
     if (sheet.request().changesKeys()) {
       compact();
