@@ -12,7 +12,7 @@ final class FollowerLog {
   private final RaftState state;
   private final RaftLog log;
 
-  /** The last forwarded command that the leader of this term has answered. */
+  /** The highest committed index in an answer of the leader of this term. */
   private long answeredTerm;
 
   private long answeredIndex;
@@ -93,8 +93,9 @@ final class FollowerLog {
   }
 
   /**
-   * The leader of this term has applied a forwarded command at this index. The entries may arrive
-   * after this answer, on another connection. Returns whether the commit index was raised.
+   * The leader of this term has answered a forwarded command or a read with this committed index.
+   * The entries may arrive later, on another connection. Returns whether the commit index was
+   * raised.
    */
   boolean answered(long index) {
     answeredIndex = answeredTerm == state.term() ? Math.max(answeredIndex, index) : index;

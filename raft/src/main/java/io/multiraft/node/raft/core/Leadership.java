@@ -431,8 +431,8 @@ final class Leadership {
           remote.serverId(),
           new ReadIndexResponse(remote.correlation(), state.term(), confirmed, readIndex));
       if (confirmed) { // otherwise this member no longer leads and must not send as leader
-        replication.sendCommitIndex(
-            remote.serverId()); // the follower serves the read once it has applied that index
+        // Followers of release 0.1.0 do not take the read index for committed.
+        replication.sendCommitIndex(remote.serverId());
       }
     } else if (reader instanceof ReadIndexRounds.Reader.Local local) {
       state

@@ -137,7 +137,7 @@ final class Raft {
     } else if (message instanceof ReadIndexRequest request) {
       handleReadIndex(fromServerId, request);
     } else if (message instanceof ReadIndexResponse response) {
-      forwardedReads.handleResponse(fromServerId, response);
+      handleReadIndexResponse(fromServerId, response);
     } else if (message instanceof TimeoutNowRequest request) {
       handleTimeoutNow(fromServerId, request);
     } else if (message instanceof ResignRequest request) {
@@ -209,7 +209,8 @@ final class Raft {
     forwardedReads.flush();
   }
 
-  boolean forwardedCommandApplied(int fromServerId, long term, long index) {
+  /** Returns whether the commit index was raised. */
+  boolean leaderCommitted(int fromServerId, long term, long index) {
     return state.role() == Role.FOLLOWER
         && term == state.term()
         && fromServerId == state.leaderServerId()
@@ -380,6 +381,17 @@ final class Raft {
       state.send(
           fromServerId, new ReadIndexResponse(request.correlation(), state.term(), false, 0));
     }
+  }
+
+  /**
+   * A read index is committed. The leader's heartbeats tell that only for entries that this member
+   * has acknowledged, so the read would wait for its disk, and then for the leader's next request.
+   */
+  private void handleReadIndexResponse(int fromServerId, ReadIndexResponse response) {
+    if (response.accepted()) {
+      leaderCommitted(fromServerId, response.term(), response.readIndex());
+    }
+    forwardedReads.handleResponse(fromServerId, response);
   }
 
   private void handleTimeoutNow(int fromServerId, TimeoutNowRequest request) {

@@ -193,7 +193,7 @@ public final class RaftCore {
    */
   public boolean forwardedCommandApplied(int fromServerId, long term, long index, long nowNanos) {
     state.advanceTime(nowNanos);
-    return raft.forwardedCommandApplied(fromServerId, term, index);
+    return raft.leaderCommitted(fromServerId, term, index);
   }
 
   private static boolean hasConfig(List<LogEntry> entries) {

@@ -180,7 +180,7 @@ public sealed interface RaftMessage {
    * Answer to {@link ReadIndexRequest}.
    *
    * @param accepted whether the sender was still the leader after it received the request
-   * @param readIndex reads may be served once this index is applied; 0 if not accepted
+   * @param readIndex is committed, and reads may be served once it is applied; 0 if not accepted
    */
   record ReadIndexResponse(long correlation, long term, boolean accepted, long readIndex)
       implements Response {}
