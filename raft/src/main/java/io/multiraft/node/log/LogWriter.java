@@ -10,7 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -41,6 +43,7 @@ final class LogWriter implements LogDriver.Steps {
   private final LogDriver driver;
   private final Consumer<Throwable> onFatal;
   private final BlockingQueue<Submission> submitted = new LinkedBlockingQueue<>();
+  private final Queue<Submission> deferred = new ConcurrentLinkedQueue<>();
   private final BatchBuffers buffers = new BatchBuffers();
   private final AtomicLong pendingBytes = new AtomicLong();
   private final List<Submission> toWrite = new ArrayList<>();
@@ -88,10 +91,25 @@ final class LogWriter implements LogDriver.Steps {
   }
 
   void submit(Batch batch) {
+    submitted.add(encode(batch));
+    driver.workAvailable();
+  }
+
+  /** Adds a batch to the next round, but begins none. */
+  void defer(Batch batch) {
+    deferred.add(encode(batch));
+  }
+
+  void syncDeferred() {
+    if (!deferred.isEmpty()) {
+      wake();
+    }
+  }
+
+  private Submission encode(Batch batch) {
     EncodedBatch body = batch.encode(buffers::take);
     pendingBytes.addAndGet(body.length());
-    submitted.add(new Submission(batch, body));
-    driver.workAvailable();
+    return new Submission(batch, body);
   }
 
   long pendingBytes() {
@@ -137,6 +155,9 @@ final class LogWriter implements LogDriver.Steps {
           submitted.drainTo(toWrite);
           roundStartNanos = driver.nanoTime();
           roundInProgress = true;
+          while (!deferred.isEmpty()) {
+            write(deferred.remove());
+          }
           for (Submission submission : toWrite) {
             write(submission);
           }

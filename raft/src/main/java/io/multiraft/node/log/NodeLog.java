@@ -174,6 +174,22 @@ public final class NodeLog implements AutoCloseable {
     }
   }
 
+  /**
+   * Like {@link #submit}, but causes no sync of its own, behind which other writes would wait. The
+   * batch is written with the next one, or after {@link #syncDeferred}. It may overtake submitted
+   * ones.
+   */
+  public void defer(Batch batch) {
+    if (!closed && !writer.failed()) {
+      writer.defer(batch);
+    }
+  }
+
+  /** Begins to write the deferred batches, if there still are any. Any thread, never blocks. */
+  public void syncDeferred() {
+    writer.syncDeferred();
+  }
+
   /** Whether proposals must be refused because too much is pending. Any thread, never blocks. */
   public boolean overloaded() {
     return writer.pendingBytes() >= config.maxPendingBytes();

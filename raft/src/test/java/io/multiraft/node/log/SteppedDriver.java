@@ -1,7 +1,7 @@
 package io.multiraft.node.log;
 
 /** Runs the steps of a log's writer when the test calls {@link #step}. */
-final class SteppedDriver implements LogDriver {
+public final class SteppedDriver implements LogDriver {
   private final int backgroundSteps;
   private Steps steps;
   private boolean available;
@@ -9,7 +9,7 @@ final class SteppedDriver implements LogDriver {
   private int stepsLeft;
   private long nanos;
 
-  SteppedDriver() {
+  public SteppedDriver() {
     this(0);
   }
 
@@ -59,7 +59,7 @@ final class SteppedDriver implements LogDriver {
   }
 
   /** Steps until there is nothing to write. */
-  void drain() {
+  public void drain() {
     while (step()) {
       continue;
     }

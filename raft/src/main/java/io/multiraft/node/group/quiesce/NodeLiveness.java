@@ -120,6 +120,7 @@ public final class NodeLiveness implements RaftGroupDispatcher.Handler {
     long now = now();
     boolean stoodStill = now - lastTickNanos > config.electionTimeoutNanos() / 2;
     lastTickNanos = now;
+    staleDiskGuard.tick();
     Optional<String> trouble = health.problem();
     boolean isWell = trouble.isEmpty();
     if (isWell == paused) {

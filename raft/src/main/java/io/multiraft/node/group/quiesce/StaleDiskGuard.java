@@ -88,7 +88,7 @@ public final class StaleDiskGuard implements PeerAdmission {
         // order, so a crash that loses the record also loses everything that depends on it.
         return CompletableFuture.completedFuture(null);
       }
-      submit(peer, record(hello), () -> durable.complete(null));
+      log.submit(toPersist(peer, record(hello)).onDurable(() -> durable.complete(null)));
     }
     listener.accept(peer, hello.bootNumber());
     return durable;
@@ -173,17 +173,22 @@ public final class StaleDiskGuard implements PeerAdmission {
           new PeerSeen(peer.nodeId(), peer.incarnation(), bootNumber, known.bootNonce(), logOffset);
       long growth = logOffset - submittedLogOffset.getOrDefault(peer, 0L);
       if (growth >= Math.max(MAX_FORGOTTEN_LOG_BYTES, FORGOTTEN_BYTES_PER_PEER * seen.size())) {
-        submit(peer, grown, () -> {});
+        log.defer(toPersist(peer, grown)); // the log keeps the newest record, in any order
       } else {
         seen.put(peer, grown);
       }
     }
   }
 
-  private void submit(NodeRef peer, PeerSeen now, Runnable onDurable) {
+  /** Persists the offsets that no other write has taken along. Called each heartbeat interval. */
+  void tick() {
+    log.syncDeferred();
+  }
+
+  private Batch toPersist(NodeRef peer, PeerSeen now) {
     seen.put(peer, now);
     submittedLogOffset.put(peer, now.logOffset());
-    log.submit(new Batch(executor).add(now).onDurable(onDurable));
+    return new Batch(executor).add(now);
   }
 
   private static CompletionStage<Void> refused(String why) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.log.NodeLog;
 import io.multiraft.node.log.NodeLogConfig;
+import io.multiraft.node.log.SteppedDriver;
 import io.multiraft.node.log.file.NodeIdentity;
 import io.multiraft.node.raft.Boot;
 import io.multiraft.node.raft.NodeRef;
@@ -146,6 +147,26 @@ class StaleDiskGuardTest {
           refuses(register, hello(new Boot(2, 12, BOUND + 4), FIRST), "but had");
           admits(register, hello(new Boot(2, 12, BOUND + 5), FIRST));
         });
+  }
+
+  @Test
+  void beginsNoSyncForALogOffsetUntilTheNextTick() throws IOException {
+    SteppedDriver disk = new SteppedDriver();
+    try (NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1);
+        NodeLog log = NodeLog.open(files, DIRECTORY, NodeLogConfig.of(identity), disk, e -> {})) {
+      NodeRef self = new NodeRef(identity.nodeId(), identity.incarnation());
+      StaleDiskGuard guard = new StaleDiskGuard(self, log, List.of(), Runnable::run);
+      guard.admit(hello(FIRST));
+      disk.drain();
+
+      guard.observeDurableLog(PEER, 1, BOUND + 5);
+      disk.drain();
+      assertThat(log.metrics().syncs()).as("only for the hello").isEqualTo(1);
+
+      guard.tick();
+      disk.drain();
+      assertThat(log.metrics().syncs()).isEqualTo(2);
+    }
   }
 
   /** In an idle cluster, each node's log has only these records, and so grows like this one. */

@@ -1,0 +1,48 @@
+package io.multiraft.node.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.multiraft.node.RaftServer;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(SilentLog.class)
+class SlowDiskTest {
+  @Test
+  void followerReadsAWriteBeforeItHasSyncedIt() throws IOException {
+    ThreeNodes nodes = new ThreeNodes();
+    int slow = nodes.leader().status().serverId() % 3 + 1;
+    RaftServer follower = nodes.member(slow);
+    nodes.idle(1);
+    nodes.nodes.get(slow).hangSyncs(ThreeNodes.ELECTION_NANOS);
+    nodes.write(nodes.leader());
+    nodes.idle(1);
+    long written = nodes.leader().status().appliedIndex();
+    assertThat(follower.status().appliedIndex()).isLessThan(written);
+
+    CompletableFuture<Void> read = follower.readBarrier();
+    nodes.idle(1);
+
+    assertThat(read).isCompleted();
+    assertThat(follower.status().appliedIndex()).isEqualTo(written);
+  }
+
+  /** Such a record waits for the next write, so that it takes no sync of its own. */
+  @Test
+  void logOffsetOfAPeerIsPersistedAlthoughNoWriteFollows() throws IOException {
+    ThreeNodes nodes = new ThreeNodes();
+    SimulatedNode first = nodes.nodes.get(1);
+    SimulatedNode second = nodes.nodes.get(2);
+    nodes.idle(20);
+    long before = first.durablySeen(second.ref()).orElseThrow().logOffset();
+
+    for (int i = 0; i < 200; i++) {
+      nodes.write(nodes.leader());
+    }
+    nodes.idle(20);
+
+    assertThat(first.durablySeen(second.ref()).orElseThrow().logOffset()).isGreaterThan(before);
+  }
+}
