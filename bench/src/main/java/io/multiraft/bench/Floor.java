@@ -48,6 +48,9 @@ record Floor(
   /** Until Java has compiled what they use, which would else raise the floor. */
   private static final int WARM_UP_ROUND_TRIPS = 6_000;
 
+  /** For the warm-up, and again for the measurement: a slow disk or network gets fewer steps. */
+  private static final long MAX_NANOS = 1_000_000_000;
+
   private static final int BYTES = 300;
   private static final int FILE_BYTES = 1 << 20;
 
@@ -128,20 +131,22 @@ record Floor(
   }
 
   private static double p50Micros(Step step) throws IOException {
-    return sortedMicros(WARM_UP_ROUND_TRIPS, step)[COUNT / 2];
+    sortedMicros(WARM_UP_ROUND_TRIPS, step);
+    double[] micros = sortedMicros(COUNT, step);
+    return micros[micros.length / 2];
   }
 
-  private static double[] sortedMicros(int warmUp, Step step) throws IOException {
-    double[] micros = new double[COUNT];
-    for (int i = -warmUp; i < COUNT; i++) {
+  private static double[] sortedMicros(int maxSteps, Step step) throws IOException {
+    double[] micros = new double[maxSteps];
+    long end = System.nanoTime() + MAX_NANOS;
+    int steps = 0;
+    do {
       long start = System.nanoTime();
       step.run();
-      if (i >= 0) {
-        micros[i] = (System.nanoTime() - start) / 1e3;
-      }
-    }
-    Arrays.sort(micros);
-    return micros;
+      micros[steps++] = (System.nanoTime() - start) / 1e3;
+    } while (steps < maxSteps && System.nanoTime() - end < 0);
+    Arrays.sort(micros, 0, steps);
+    return Arrays.copyOf(micros, steps);
   }
 
   /**
@@ -164,18 +169,18 @@ record Floor(
       channel.position(0);
       ByteBuffer record = ByteBuffer.allocateDirect(BYTES);
       ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+      Step sync =
+          () -> {
+            channel.write(record.clear());
+            channel.force(false);
+          };
+      sortedMicros(WARM_UP_SYNCS, sync);
       long cpuNanos = threads.getCurrentThreadCpuTime();
-      double[] micros =
-          sortedMicros(
-              WARM_UP_SYNCS,
-              () -> {
-                channel.write(record.clear());
-                channel.force(false);
-              });
+      double[] micros = sortedMicros(COUNT, sync);
       cpuNanos = threads.getCurrentThreadCpuTime() - cpuNanos;
-      System.out.println(micros[COUNT / 2]);
-      System.out.println(micros[COUNT * 99 / 100]);
-      System.out.println(cpuNanos / 1e3 / (WARM_UP_SYNCS + COUNT));
+      System.out.println(micros[micros.length / 2]);
+      System.out.println(micros[micros.length * 99 / 100]);
+      System.out.println(cpuNanos / 1e3 / micros.length);
     }
     Files.delete(file);
   }
@@ -185,8 +190,7 @@ record Floor(
     DataInputStream in = new DataInputStream(socket.getInputStream());
     DataOutputStream out = new DataOutputStream(socket.getOutputStream());
     byte[] request = new byte[BYTES];
-    for (int i = -WARM_UP_ROUND_TRIPS; i < COUNT; i++) {
-      in.readFully(request);
+    while (in.readNBytes(request, 0, BYTES) == BYTES) {
       out.writeByte(1);
     }
   }

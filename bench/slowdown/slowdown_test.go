@@ -1,0 +1,88 @@
+package main
+
+import (
+	"errors"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+)
+
+// Only lower bounds are checked, which hold on a busy machine too.
+const added = 100 * time.Millisecond
+
+// runAgain runs the calling test in a slowed process; there it returns false.
+func runAgain(t *testing.T, sync, roundTrip time.Duration) bool {
+	if os.Getenv("SLOWED") != "" {
+		return false
+	}
+	t.Setenv("SLOWED", "yes")
+	err := run(sync, roundTrip, []string{os.Args[0], "-test.run=^" + t.Name() + "$"})
+	if errors.Is(err, os.ErrPermission) || errors.Is(err, os.ErrNotExist) {
+		t.Skip(err)
+	}
+	check(t, err)
+	return true
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func checkSlow(t *testing.T, action func() error) {
+	t.Helper()
+	start := time.Now()
+	check(t, action())
+	if took := time.Since(start); took < added {
+		t.Errorf("it took only %v", took)
+	}
+}
+
+func TestSyncsAreDelayed(t *testing.T) {
+	if runAgain(t, added, 0) {
+		return
+	}
+	file, err := os.Create(filepath.Join(t.TempDir(), "file"))
+	check(t, err)
+	defer file.Close()
+	checkSlow(t, file.Sync)
+	checkSlow(t, exec.Command("sync", "--data", file.Name()).Run)
+}
+
+func TestRoundTripsAreDelayed(t *testing.T) {
+	if runAgain(t, 0, added) {
+		return
+	}
+	server, err := net.Listen("tcp", "127.0.0.1:0")
+	check(t, err)
+	defer server.Close()
+	checkSlow(t, func() error {
+		_, err := net.DialTimeout("tcp", server.Addr().String(), time.Minute)
+		return err
+	})
+}
+
+func TestItemsKeepTheirOrder(t *testing.T) {
+	passed := make(chan int)
+	add := delay(time.Millisecond, func(item int) { passed <- item })
+	add(1)
+	add(2)
+	add(3)
+	if items := []int{<-passed, <-passed, <-passed}; !slices.Equal(items, []int{1, 2, 3}) {
+		t.Error(items)
+	}
+}
+
+func TestTheExitCodeIsThatOfTheCommand(t *testing.T) {
+	for script, wanted := range map[string]int{"exit 0": 0, "exit 3": 3, "kill -9 $$": 137} {
+		if code := exitCode(run(0, 0, []string{"sh", "-c", script})); code != wanted {
+			t.Errorf("%s: %d", script, code)
+		}
+	}
+}
