@@ -111,7 +111,7 @@ func execute(client *client, load *workload, large *largeStore, line string) (st
 	switch {
 	case err == nil && preparations[kind] != nil:
 		result, err = coordinate(client, preparations[kind], outstanding, duration)
-	case err == nil && (kind == put || kind == get || kind == list || kind == txn):
+	case err == nil && (kind == put || kind == get || kind == list || kind == txn || kind == mixed):
 		result, err = load.run(kind, outstanding, duration)
 	default:
 		return "", fmt.Errorf("unknown command %q", line)

@@ -13,15 +13,17 @@ import (
 const (
 	valueBytes    = 256
 	sequenceBytes = 8
+	mixedPerPut   = 10 // requests
 )
 
 type request string
 
 const (
-	put  request = "PUT"
-	get  request = "GET"
-	list request = "LIST"
-	txn  request = "TXN"
+	put   request = "PUT"
+	get   request = "GET"
+	list  request = "LIST"
+	txn   request = "TXN"
+	mixed request = "MIXED"
 )
 
 type store interface {
@@ -53,6 +55,7 @@ type slot struct {
 	value                 []byte
 	acknowledged, unknown int64
 	acknowledgedSequence  int64
+	mixedRequests         int
 }
 
 // run works for a time with so many requests outstanding, spread evenly over the groups. It fails
@@ -94,6 +97,12 @@ func (w *workload) verify() error {
 }
 
 func (s *slot) send(kind request) error {
+	if kind == mixed {
+		if s.mixedRequests%mixedPerPut == 0 {
+			kind = put
+		}
+		s.mixedRequests++
+	}
 	if kind == put || kind == txn || s.acknowledged == 0 { // there must be something to read
 		return s.write(kind)
 	}

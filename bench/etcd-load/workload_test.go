@@ -152,3 +152,16 @@ func TestLineHasCountsAndPercentilesInNanoseconds(t *testing.T) {
 		t.Error(line)
 	}
 }
+
+func TestEveryTenthMixedRequestIsAPut(t *testing.T) {
+	load, key := writtenTwice(t)
+	before := len(key.versions)
+	for range 30 {
+		if err := load.slots[valueBytes][0].send(mixed); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if puts := len(key.versions) - before; puts != 3 {
+		t.Errorf("%d puts in 30 requests", puts)
+	}
+}

@@ -52,6 +52,8 @@ record Sheet(
           new Sheet("lists-64", Request.LIST, 1, 64, ETCD_API),
           new Sheet("txns-1", Request.TXN, 1, 1, ETCD_API),
           new Sheet("txns-64", Request.TXN, 1, 64, ETCD_API),
+          new Sheet("mixed-4", Request.MIXED, 1, 4, ETCD_API),
+          new Sheet("mixed-64", Request.MIXED, 1, 64, ETCD_API),
           new Sheet("watches-64", Request.PUT, 1, 64, 2_000, USUAL_VALUE_BYTES, false, ETCD_API),
           new Sheet("clients-512", Request.PUT, 1, 512, 0, USUAL_VALUE_BYTES, true, ETCD_API),
           new Sheet("clients-gets-512", Request.GET, 1, 512, 0, USUAL_VALUE_BYTES, true, ETCD_API),
@@ -126,6 +128,7 @@ record Sheet(
           case GET -> "gets";
           case LIST -> "lists of ten keys";
           case TXN -> "transactions";
+          case MIXED -> "nine gets to one put";
           case EVENT -> "puts with their event";
           case FAN_OUT -> "puts with events for 100 watches";
           case WATCH -> "new watches";

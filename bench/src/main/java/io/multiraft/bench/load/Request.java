@@ -14,6 +14,9 @@ public enum Request {
   /** Like a put, in a transaction that compares the key first. */
   TXN,
 
+  /** Gets, and a put in place of every tenth. */
+  MIXED,
+
   /** A put, until a watch has its event. */
   EVENT,
 
@@ -32,7 +35,7 @@ public enum Request {
   /** Whether it adds to the history of keys. */
   public boolean changesKeys() {
     return switch (this) {
-      case PUT, TXN, EVENT, FAN_OUT, LOCK -> true;
+      case PUT, TXN, MIXED, EVENT, FAN_OUT, LOCK -> true;
       case GET, LIST, WATCH, RENEW -> false;
     };
   }
