@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -21,8 +22,11 @@ func runAgain(t *testing.T, sync, roundTrip time.Duration) bool {
 	}
 	t.Setenv("SLOWED", "yes")
 	err := run(sync, roundTrip, []string{os.Args[0], "-test.run=^" + t.Name() + "$"})
-	if errors.Is(err, os.ErrPermission) || errors.Is(err, os.ErrNotExist) {
-		t.Skip(err)
+	// Without root or TUN, with an old kernel, or below another filter with a listener.
+	for _, cause := range []error{os.ErrPermission, os.ErrNotExist, syscall.EINVAL, syscall.EBUSY} {
+		if errors.Is(err, cause) {
+			t.Skip(err)
+		}
 	}
 	check(t, err)
 	return true
