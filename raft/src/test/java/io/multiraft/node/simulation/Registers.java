@@ -29,6 +29,7 @@ class Registers implements StateMachine, UrgentCommands {
   private final Witness witness;
   private final TreeMap<Integer, Long> values = new TreeMap<>();
   private final List<Long> applied = new ArrayList<>();
+  private Boolean watched;
   private long hidden;
   private int paddingBytes;
   private long lastIndex;
@@ -129,7 +130,11 @@ class Registers implements StateMachine, UrgentCommands {
   /** Now and then, so that leaders tell some followers at once and others later. */
   @Override
   public boolean isWatched() {
-    return applied.size() / 16 % 2 == 0;
+    return watched != null ? watched : applied.size() / 16 % 2 == 0;
+  }
+
+  void setWatched(boolean always) {
+    watched = always;
   }
 
   @Override

@@ -10,15 +10,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(SilentLog.class)
 class SlowDiskTest {
-  @Test
-  void followerReadsAWriteBeforeItHasSyncedIt() throws IOException {
-    ThreeNodes nodes = new ThreeNodes();
+  private final ThreeNodes nodes = new ThreeNodes();
+
+  SlowDiskTest() throws IOException {}
+
+  /** Returns a follower whose disk has not synced the write that the others have committed. */
+  private RaftServer writeWithSlowFollower(boolean isWatched) {
     int slow = nodes.leader().status().serverId() % 3 + 1;
     RaftServer follower = nodes.member(slow);
-    nodes.idle(1);
+    ((Registers) follower.stateMachine()).setWatched(isWatched);
+    nodes.run(ThreeNodes.ELECTION_NANOS / 10);
     nodes.nodes.get(slow).hangSyncs(ThreeNodes.ELECTION_NANOS);
     nodes.write(nodes.leader());
     nodes.idle(1);
+    return follower;
+  }
+
+  @Test
+  void followerReadsAWriteBeforeItHasSyncedIt() {
+    RaftServer follower = writeWithSlowFollower(false);
     long written = nodes.leader().status().appliedIndex();
     assertThat(follower.status().appliedIndex()).isLessThan(written);
 
@@ -29,10 +39,15 @@ class SlowDiskTest {
     assertThat(follower.status().appliedIndex()).isEqualTo(written);
   }
 
+  @Test
+  void watchedFollowerAppliesAWriteBeforeItHasSyncedIt() {
+    RaftServer follower = writeWithSlowFollower(true);
+    assertThat(follower.status().appliedIndex()).isEqualTo(nodes.leader().status().appliedIndex());
+  }
+
   /** Such a record waits for the next write, so that it takes no sync of its own. */
   @Test
   void logOffsetOfAPeerIsPersistedAlthoughNoWriteFollows() throws IOException {
-    ThreeNodes nodes = new ThreeNodes();
     SimulatedNode first = nodes.nodes.get(1);
     SimulatedNode second = nodes.nodes.get(2);
     nodes.idle(20);

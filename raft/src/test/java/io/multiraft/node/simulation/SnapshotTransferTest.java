@@ -12,6 +12,7 @@ import io.multiraft.node.wire.SnapshotSyncRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -236,18 +237,27 @@ class SnapshotTransferTest {
         };
     restart(0);
     long end = nodes.world.nowNanos() + 10 * ThreeNodes.ELECTION_NANOS;
-    while (responses.stream().noneMatch(ResponseFrame::isRefusal)) {
+    while (refusedAfterAPiece().isEmpty()) {
       assertThat(nodes.world.step(end)).as("the disk fills").isTrue();
     }
-    int interrupted = responses.get(responses.size() - 1).groupId();
+    int interrupted = refusedAfterAPiece().orElseThrow();
     lost = request -> false;
     nodes.nodes.get(3).shortOfSpace(false);
     nodes.idle(200);
 
     assertThat(caughtUp()).isEqualTo(12);
-    assertThat(responses.stream().filter(finished -> finished.context().length > 0).limit(7))
+    assertThat(responses.stream().filter(finished -> finished.context().length > 0).limit(5))
         .extracting(ResponseFrame::groupId)
         .contains(interrupted);
+  }
+
+  /** Returns the first such group; one whose offer is refused has not begun. */
+  private Optional<Integer> refusedAfterAPiece() {
+    return responses.stream()
+        .filter(ResponseFrame::isRefusal)
+        .map(ResponseFrame::groupId)
+        .filter(id -> responses.stream().anyMatch(r -> r.groupId() == id && r.nextIndex() > 0))
+        .findFirst();
   }
 
   @Test

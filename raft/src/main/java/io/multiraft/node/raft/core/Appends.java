@@ -124,11 +124,24 @@ final class Appends {
 
   /** The previous entry is one that the follower has, so it can answer at once. */
   static void sendHeartbeat(RaftState state, Progress peer) {
-    boolean compacted = peer.matchIndex() < state.log().firstIndex() - 1;
-    AppendRequest heartbeat = request(state, compacted ? 0 : peer.matchIndex(), List.of());
+    sendHeartbeat(state, peer, peer.matchIndex());
+  }
+
+  /**
+   * Commits entries that the follower has not acknowledged, so that its watches do not wait for its
+   * disk. It answers once they are durable.
+   */
+  static void sendEarlyCommit(RaftState state, Progress peer) {
+    sendHeartbeat(state, peer, Math.min(state.commitIndex(), peer.nextIndex() - 1));
+  }
+
+  private static void sendHeartbeat(RaftState state, Progress peer, long index) {
+    boolean compacted = index < state.log().firstIndex() - 1;
+    AppendRequest heartbeat = request(state, compacted ? 0 : index, List.of());
     state.send(peer.serverId(), heartbeat);
     peer.sentHeartbeat(
         heartbeat.correlation(),
+        index,
         state.commitIndex(),
         state.nowNanos(),
         state.config().limits().maxInFlightMessages());

@@ -40,6 +40,10 @@ final class Progress {
   private long snapshotRetryNanos;
   private long pausedUntilNanos;
   private boolean awaitsCommits;
+
+  /** Whether a heartbeat arrived before the entries that it was to commit. */
+  private boolean isOvertaken;
+
   private long lostToIndex;
   private long logLossTerm;
   private long maxBatchBytes;
@@ -218,6 +222,7 @@ final class Progress {
   /** {@link #matchIndex} is known to all requests from this one on. */
   void matchAdvanced(long nextCorrelation) {
     matchCorrelation = nextCorrelation;
+    isOvertaken = false;
   }
 
   /** Returns how many payload bytes a request may have. */
@@ -228,6 +233,19 @@ final class Progress {
   /** Whether the follower lacks the commit index of entries that it has. */
   boolean lacksCommit(long commitIndex) {
     return Math.min(commitIndex, matchIndex) > announcedCommitIndex;
+  }
+
+  /**
+   * Whether the follower waits for the commit index of entries that it has not acknowledged. It
+   * holds the responses until they are durable, so the window limits these heartbeats too.
+   */
+  boolean awaitsEarlyCommit(long commitIndex, RaftLimits limits) {
+    return awaitsCommits
+        && inFlight.size() < limits.maxInFlightMessages()
+        && mode == Mode.STREAM
+        && !isOvertaken
+        && !removed
+        && Math.min(commitIndex, nextIndex - 1) > Math.max(announcedCommitIndex, matchIndex);
   }
 
   /** Whether the follower has the whole log and the commit index, and no request is pending. */
@@ -264,9 +282,9 @@ final class Progress {
     }
   }
 
-  void sentHeartbeat(long correlation, long commitIndex, long now, int maxHeartbeats) {
-    inFlight.addHeartbeat(correlation, matchIndex, now, maxHeartbeats);
-    announcedCommitIndex = Math.max(announcedCommitIndex, Math.min(commitIndex, matchIndex));
+  void sentHeartbeat(long correlation, long index, long commitIndex, long now, int maxHeartbeats) {
+    inFlight.addHeartbeat(correlation, index, now, maxHeartbeats);
+    announcedCommitIndex = Math.max(announcedCommitIndex, Math.min(commitIndex, index));
   }
 
   /**
@@ -300,6 +318,10 @@ final class Progress {
     boolean heartbeat = inFlight.isHeartbeat(sent);
     long prevIndex = inFlight.previousIndex(sent);
     answered(sent, now);
+    if (heartbeat && prevIndex > matchIndex) {
+      isOvertaken = true;
+      announcedCommitIndex = Math.min(announcedCommitIndex, matchIndex);
+    }
     if (heartbeat || mode == Mode.SNAPSHOT) {
       return;
     }

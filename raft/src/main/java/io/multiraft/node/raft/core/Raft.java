@@ -384,8 +384,9 @@ final class Raft {
   }
 
   /**
-   * A read index is committed. The leader's heartbeats tell that only for entries that this member
-   * has acknowledged, so the read would wait for its disk, and then for the leader's next request.
+   * A read index is committed. Without a watch here, the leader's heartbeats tell that only for
+   * entries that this member has acknowledged, so the read would wait for its disk, and then for
+   * the leader's next request.
    */
   private void handleReadIndexResponse(int fromServerId, ReadIndexResponse response) {
     if (response.accepted()) {

@@ -333,7 +333,9 @@ final class Replication {
     for (int i = 0; i < peers.size(); i++) {
       Progress peer = peers.get(i);
       last = Appends.sendEntries(state, peer, last);
-      if (commitsToo || peer.awaitsCommits()) {
+      if (peer.awaitsEarlyCommit(state.commitIndex(), config.limits())) {
+        Appends.sendEarlyCommit(state, peer);
+      } else if (commitsToo || peer.awaitsCommits()) {
         sendCommitIndex(peer);
       }
       unreachable |= isRemovedInSnapshot(peer);

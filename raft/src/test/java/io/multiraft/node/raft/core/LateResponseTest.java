@@ -165,7 +165,7 @@ class LateResponseTest {
     Progress follower = new Progress(2, 1, 1, 0);
     int maxHeartbeats = 2;
     for (int correlation = 1; correlation <= 3; correlation++) {
-      follower.sentHeartbeat(correlation, 0, 0, maxHeartbeats);
+      follower.sentHeartbeat(correlation, 0, 0, 0, maxHeartbeats);
     }
 
     follower.accepted(1, 0, 10);
@@ -179,8 +179,8 @@ class LateResponseTest {
   void lostHeartbeatShowsNoLossOfEntries() {
     Progress follower = new Progress(2, 1, 1, 0);
     long gapNanos = 50;
-    follower.sentHeartbeat(1, 0, 0, 2);
-    follower.sentHeartbeat(2, 0, gapNanos, 2);
+    follower.sentHeartbeat(1, 0, 0, 0, 2);
+    follower.sentHeartbeat(2, 0, 0, gapNanos, 2);
 
     follower.rejected(2, 0, gapNanos);
 
@@ -285,7 +285,7 @@ class LateResponseTest {
     Progress follower = new Progress(2, 5, 1, 0);
     long gapNanos = 50;
     follower.sentEntries(1, 4, 4, 0, 0, 0);
-    follower.sentHeartbeat(2, 0, gapNanos, 2);
+    follower.sentHeartbeat(2, 0, 0, gapNanos, 2);
 
     follower.accepted(2, 0, gapNanos);
 

@@ -206,6 +206,14 @@ final class Scenario {
     now.forEach(this::deliver);
   }
 
+  /** Delivers only the last message that is on its way from one to another. */
+  void overtake(int from, int to) {
+    List<InFlight> now = network.stream().filter(m -> m.from == from && m.to == to).toList();
+    InFlight last = now.get(now.size() - 1);
+    network.remove(last);
+    deliver(last);
+  }
+
   /** Delivers what is on its way between two, first from the first, then what that brings back. */
   void exchange(int first, int second) {
     deliver(first, second);

@@ -65,6 +65,7 @@ final class SimRuntime implements SimNetwork.Ends {
             now(member));
     SplittableRandom otherGroups = new SplittableRandom(member.id());
     core.limitCatchUp(serverId -> otherGroups.nextInt(4) == 0 ? 0 : Long.MAX_VALUE);
+    core.setCommitsAwaited((member.id() + member.life()) % 3 == 0);
     boolean restoresSlowly = disk.snapshot().isPresent() && member.life() % 2 == 0;
     core.setStateMachineBehind(() -> restoresSlowly && !world.isHealed());
     member.started(core, log);

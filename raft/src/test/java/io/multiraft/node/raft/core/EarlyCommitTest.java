@@ -1,0 +1,84 @@
+package io.multiraft.node.raft.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Server 2 has watches, and acknowledges entries after the leader has committed them. */
+class EarlyCommitTest {
+  private final Scenario s = Scenario.of(3);
+
+  @BeforeEach
+  void watch() {
+    s.watch(2);
+    s.elect(1);
+  }
+
+  private void commitWithoutServerTwo() {
+    s.propose(1, 1);
+    s.exchange(1, 3);
+    s.deliver(3, 1);
+  }
+
+  @Test
+  void commitsBeforeItsSyncAndIsNotToldAgain() {
+    s.slowDisk(2);
+    commitWithoutServerTwo();
+    s.deliverAll();
+    assertThat(s.core(2).commitIndex()).isEqualTo(2);
+    assertThat(s.core(1).peers().get(0).matchIndex()).as("nothing is acknowledged").isEqualTo(1);
+    s.fresh();
+    s.sync(2);
+    s.sync(2);
+    s.deliverAll();
+    s.expect(
+        """
+        2 synced
+        2 -> 1 have 2, term 1
+        2 synced
+        2 -> 1 have 2, term 1
+        """);
+  }
+
+  @Test
+  void commitIndexThatOvertookItsEntryIsRepeatedAfterTheAcknowledgement() {
+    commitWithoutServerTwo();
+    s.fresh();
+    s.overtake(1, 2);
+    s.deliver(2, 1);
+    s.tick(1);
+    s.note("the entry arrives");
+    s.exchange(1, 2);
+    s.deliver(1, 2);
+    s.expect(
+        """
+        2 -> 1 no, try 2, term 1
+        # the entry arrives
+        2 -> 1 have 2, term 1
+        1 -> 2 heartbeat behind 2/1, term 1, commit 2
+        2 -> 1 have 2, term 1
+        2 commits 2
+        """);
+
+    s.deliverAll();
+    s.slowDisk(2);
+    commitWithoutServerTwo();
+    s.deliverAll();
+    assertThat(s.core(2).commitIndex()).as("the next one is early again").isEqualTo(3);
+  }
+
+  @Test
+  void heartbeatsCountAgainstTheWindow() {
+    int window =
+        RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT).limits().maxInFlightMessages();
+    s.slowDisk(2);
+    int early = 0;
+    for (int index = 2; index < 2 + window; index++) {
+      commitWithoutServerTwo();
+      s.deliverAll();
+      early += s.core(2).commitIndex() == index ? 1 : 0;
+    }
+    assertThat(early).isEqualTo(window / 2);
+  }
+}
