@@ -40,10 +40,6 @@ final class Progress {
   private long snapshotRetryNanos;
   private long pausedUntilNanos;
   private boolean awaitsCommits;
-
-  /** Whether a heartbeat arrived before the entries that it was to commit. */
-  private boolean isOvertaken;
-
   private long lostToIndex;
   private long logLossTerm;
   private long maxBatchBytes;
@@ -222,7 +218,6 @@ final class Progress {
   /** {@link #matchIndex} is known to all requests from this one on. */
   void matchAdvanced(long nextCorrelation) {
     matchCorrelation = nextCorrelation;
-    isOvertaken = false;
   }
 
   /** Returns how many payload bytes a request may have. */
@@ -243,7 +238,6 @@ final class Progress {
     return awaitsCommits
         && inFlight.size() < limits.maxInFlightMessages()
         && mode == Mode.STREAM
-        && !isOvertaken
         && !removed
         && Math.min(commitIndex, nextIndex - 1) > Math.max(announcedCommitIndex, matchIndex);
   }
@@ -319,7 +313,7 @@ final class Progress {
     long prevIndex = inFlight.previousIndex(sent);
     answered(sent, now);
     if (heartbeat && prevIndex > matchIndex) {
-      isOvertaken = true;
+      // It overtook its entries. The next acceptance asks for commits again.
       announcedCommitIndex = Math.min(announcedCommitIndex, matchIndex);
     }
     if (heartbeat || mode == Mode.SNAPSHOT) {
