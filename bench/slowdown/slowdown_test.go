@@ -22,8 +22,8 @@ func runAgain(t *testing.T, sync, roundTrip time.Duration) bool {
 	}
 	t.Setenv("SLOWED", "yes")
 	err := run(sync, roundTrip, []string{os.Args[0], "-test.run=^" + t.Name() + "$"})
-	// Without root or TUN, with an old kernel, or below another filter with a listener.
-	for _, cause := range []error{os.ErrPermission, os.ErrNotExist, syscall.EINVAL, syscall.EBUSY} {
+	// Without root or TUN, or below another filter with a listener.
+	for _, cause := range []error{os.ErrPermission, os.ErrNotExist, syscall.EBUSY} {
 		if errors.Is(err, cause) {
 			t.Skip(err)
 		}

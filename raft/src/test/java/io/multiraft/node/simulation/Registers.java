@@ -133,8 +133,9 @@ class Registers implements StateMachine, UrgentCommands {
     return watched != null ? watched : applied.size() / 16 % 2 == 0;
   }
 
-  void setWatched(boolean always) {
-    watched = always;
+  /** Replaces "now and then" by a fixed answer. */
+  void setWatched(boolean isWatched) {
+    watched = isWatched;
   }
 
   @Override

@@ -18,7 +18,6 @@ class EarlyCommitTest {
   private void commitWithoutServerTwo() {
     s.propose(1, 1);
     s.exchange(1, 3);
-    s.deliver(3, 1);
   }
 
   @Test
@@ -66,6 +65,20 @@ class EarlyCommitTest {
     commitWithoutServerTwo();
     s.deliverAll();
     assertThat(s.core(2).commitIndex()).as("the next one is early again").isEqualTo(3);
+  }
+
+  @Test
+  void onlyAMemberThatEntriesAreStreamedToIsToldEarly() {
+    Progress follower = new Progress(2, 5, 1, 0);
+    follower.awaitsCommits(true);
+    assertThat(follower.awaitsEarlyCommit(5, RaftLimits.DEFAULT)).as("while probing").isFalse();
+
+    follower.accepted(1, 4, 0);
+    follower.sentEntries(2, 4, 5, 0, 4, 0);
+    assertThat(follower.awaitsEarlyCommit(5, RaftLimits.DEFAULT)).isTrue();
+
+    follower.removed(5, 3, 0);
+    assertThat(follower.awaitsEarlyCommit(5, RaftLimits.DEFAULT)).as("once removed").isFalse();
   }
 
   @Test

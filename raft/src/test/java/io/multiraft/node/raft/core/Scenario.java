@@ -201,17 +201,21 @@ final class Scenario {
 
   /** Delivers what is on its way from one to another now. */
   void deliver(int from, int to) {
-    List<InFlight> now = network.stream().filter(m -> m.from == from && m.to == to).toList();
+    List<InFlight> now = inFlight(from, to);
     network.removeAll(now);
     now.forEach(this::deliver);
   }
 
   /** Delivers only the last message that is on its way from one to another. */
   void overtake(int from, int to) {
-    List<InFlight> now = network.stream().filter(m -> m.from == from && m.to == to).toList();
+    List<InFlight> now = inFlight(from, to);
     InFlight last = now.get(now.size() - 1);
     network.remove(last);
     deliver(last);
+  }
+
+  private List<InFlight> inFlight(int from, int to) {
+    return network.stream().filter(m -> m.from == from && m.to == to).toList();
   }
 
   /** Delivers what is on its way between two, first from the first, then what that brings back. */
