@@ -14,13 +14,15 @@ import java.util.function.Predicate;
 /**
  * Reads of a follower that wait for a read index from the leader or, if that is a NuRaft server,
  * from a majority. One request serves many reads: those that arrive while it is unanswered share
- * the next one. A response also serves the reads of earlier requests, which may be late or lost.
+ * the next one, which {@link ReadIndexPacer} may let leave early. A response also serves the reads
+ * of earlier requests, which may be late or lost.
  */
 final class ForwardedReadIndex {
   private record Asked(int serverId, long term, List<Long> readIds, long sentNanos) {}
 
   private final RaftState state;
   private final Map<Long, Asked> asked = new LinkedHashMap<>();
+  private final ReadIndexPacer pacer = new ReadIndexPacer();
   private List<Long> gathered = new ArrayList<>();
 
   /** Number of reads in any state. While there are none, the collections need not be loaded. */
@@ -59,7 +61,7 @@ final class ForwardedReadIndex {
     }
     int leader = state.leaderServerId();
     boolean hasNuRaftLeader = state.membership().isNuRaftServer(leader);
-    if (hasNuRaftLeader ? quorumQuery != null : isAsking()) {
+    if (hasNuRaftLeader ? quorumQuery != null : isAsking() && !mayAskEarly()) {
       return;
     }
     List<Long> readIds = gathered;
@@ -72,6 +74,7 @@ final class ForwardedReadIndex {
       quorumQuery = new ReadIndexQuorumQuery(state, readIds);
       return;
     }
+    pacer.sent(asked.isEmpty(), state.nowNanos());
     latest = state.outbox().takeCorrelation();
     asked.put(latest, new Asked(leader, state.term(), readIds, state.nowNanos()));
     state.send(leader, new ReadIndexRequest(latest, state.term()));
@@ -81,6 +84,10 @@ final class ForwardedReadIndex {
   private boolean isAsking() {
     Asked last = asked.get(latest);
     return isForLeader(last) && !state.isDue(nextRequestNanos(last));
+  }
+
+  private boolean mayAskEarly() {
+    return !gathered.isEmpty() && pacer.allowsAnother(state.nowNanos());
   }
 
   /** Whether this request, which may be null, went to the current leader in the current term. */
@@ -99,7 +106,6 @@ final class ForwardedReadIndex {
 
   /** A leader that is still followed may only be slow, or far away. */
   private long deadlineNanos(Asked request) {
-
     return request.sentNanos + Election.PATIENCE_TIMEOUTS * state.config().electionTimeoutNanos();
   }
 
@@ -112,6 +118,7 @@ final class ForwardedReadIndex {
     if (answered == null || answered.serverId != fromServerId) {
       return;
     }
+    pacer.answered(answered.sentNanos, state.nowNanos());
     Iterator<Asked> oldestFirst = asked.values().iterator();
     while (asked.containsKey(response.correlation())) {
       List<Long> readIds = oldestFirst.next().readIds;

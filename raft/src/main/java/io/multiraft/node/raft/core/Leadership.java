@@ -334,8 +334,10 @@ final class Leadership {
     answerReads();
     readThroughLog();
     if (!reads.isEmpty()
-        && (heartbeatDue || reads.needsRound(replication.quorumAckedCorrelation()))) {
-      reads.roundStarts(state.outbox().nextCorrelation());
+        && (heartbeatDue
+            || reads.needsRound(replication.quorumAckedCorrelation(), state.nowNanos()))) {
+      reads.roundStarts(
+          state.outbox().nextCorrelation(), replication.quorumAckedCorrelation(), state.nowNanos());
       replication.sendHeartbeats();
     } else if (heartbeatDue) {
       if (quiescence.canQuiesce() && !transfer.isDesired()) {
@@ -393,9 +395,11 @@ final class Leadership {
     if (reads.isEmpty() || state.commitIndex() < termStartIndex) {
       return;
     }
-    for (ReadIndexRounds.Confirmed confirmed :
-        reads.confirmed(replication.quorumAckedCorrelation())) {
-      answer(confirmed.reader(), true, confirmed.readIndex());
+    List<ReadIndexRounds.Confirmed> confirmed =
+        reads.confirmed(replication.quorumAckedCorrelation());
+    if (!confirmed.isEmpty()) {
+      reads.roundEnded(replication.quorumAckedSentNanos(), state.nowNanos());
+      confirmed.forEach(this::confirm);
     }
   }
 

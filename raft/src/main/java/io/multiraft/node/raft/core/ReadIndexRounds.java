@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * Reads that wait for a leader to confirm its leadership (Raft thesis, section 6.4). A read is
  * confirmed when a majority has answered a request that was sent after the read arrived. Reads that
- * arrive during a round of heartbeats wait together for the next round.
+ * arrive during a round of heartbeats wait together for the next round, which {@link
+ * ReadIndexPacer} may let start early.
  */
 final class ReadIndexRounds {
   /** The origin of a read. */
@@ -26,6 +27,7 @@ final class ReadIndexRounds {
   private record Batch(long firstCorrelation, long readIndex, List<Reader> readers) {}
 
   private final ArrayDeque<Batch> batches = new ArrayDeque<>();
+  private final ReadIndexPacer pacer = new ReadIndexPacer();
   private final int maxReaders;
   private int readers;
   private long openRound = Long.MIN_VALUE;
@@ -59,16 +61,22 @@ final class ReadIndexRounds {
     return batches.isEmpty();
   }
 
-  /** Whether reads are pending and the last round is complete. */
-  boolean needsRound(long correlationAckedByQuorum) {
+  /** Whether reads wait for a round that can start now. */
+  boolean needsRound(long correlationAckedByQuorum, long now) {
     return !batches.isEmpty()
-        && batches.getLast().firstCorrelation > correlationAckedByQuorum
-        && correlationAckedByQuorum >= openRound;
+        && batches.getLast().firstCorrelation > Math.max(correlationAckedByQuorum, openRound)
+        && (correlationAckedByQuorum >= openRound || pacer.allowsAnother(now));
   }
 
   /** A new round sends every voter a request with this correlation or a higher one. */
-  void roundStarts(long firstCorrelation) {
+  void roundStarts(long firstCorrelation, long correlationAckedByQuorum, long now) {
+    pacer.sent(correlationAckedByQuorum >= openRound, now);
     openRound = firstCorrelation;
+  }
+
+  /** A majority has confirmed reads by answering requests from this time. */
+  void roundEnded(long sentNanos, long now) {
+    pacer.answered(sentNanos, now);
   }
 
   /**
