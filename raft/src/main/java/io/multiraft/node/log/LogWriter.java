@@ -10,9 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -43,7 +42,7 @@ final class LogWriter implements LogDriver.Steps {
   private final LogDriver driver;
   private final Consumer<Throwable> onFatal;
   private final BlockingQueue<Submission> submitted = new LinkedBlockingQueue<>();
-  private final Queue<Submission> deferred = new ConcurrentLinkedQueue<>();
+  private final Map<Object, Batch> deferred = new ConcurrentHashMap<>();
   private final BatchBuffers buffers = new BatchBuffers();
   private final AtomicLong pendingBytes = new AtomicLong();
   private final List<Submission> toWrite = new ArrayList<>();
@@ -96,8 +95,8 @@ final class LogWriter implements LogDriver.Steps {
   }
 
   /** Adds a batch to the next round, but begins none. */
-  void defer(Batch batch) {
-    deferred.add(encode(batch));
+  void defer(Object key, Batch batch) {
+    deferred.put(key, batch);
   }
 
   void syncDeferred() {
@@ -155,9 +154,7 @@ final class LogWriter implements LogDriver.Steps {
           submitted.drainTo(toWrite);
           roundStartNanos = driver.nanoTime();
           roundInProgress = true;
-          while (!deferred.isEmpty()) {
-            write(deferred.remove());
-          }
+          writeDeferred();
           for (Submission submission : toWrite) {
             write(submission);
           }
@@ -244,6 +241,15 @@ final class LogWriter implements LogDriver.Steps {
   /** Whether a write or sync has failed; nothing is written any more. */
   boolean failed() {
     return failed;
+  }
+
+  private void writeDeferred() throws IOException {
+    if (deferred.isEmpty()) {
+      return; // most rounds, which then need no iterator
+    }
+    for (Object key : deferred.keySet()) {
+      write(encode(deferred.remove(key)));
+    }
   }
 
   private void write(Submission submission) throws IOException {

@@ -178,10 +178,13 @@ public final class NodeLog implements AutoCloseable {
    * Like {@link #submit}, but causes no sync of its own, behind which other writes would wait. The
    * batch is written with the next one, or after {@link #syncDeferred}. It may overtake submitted
    * ones.
+   *
+   * @param key a batch that still waits with an equal key is dropped, so that they do not pile up
+   *     while the disk hangs
    */
-  public void defer(Batch batch) {
+  public void defer(Object key, Batch batch) {
     if (!closed && !writer.failed()) {
-      writer.defer(batch);
+      writer.defer(key, batch);
     }
   }
 

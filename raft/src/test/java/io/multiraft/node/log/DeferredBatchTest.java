@@ -48,7 +48,7 @@ class DeferredBatchTest {
 
   @Test
   void sharesTheSyncOfTheNextBatch() {
-    log.defer(seen(1));
+    log.defer(PEER, seen(1));
     assertThat(driver.step()).isFalse();
     log.submit(seen(2));
     driver.drain();
@@ -61,15 +61,28 @@ class DeferredBatchTest {
 
   @Test
   void isSyncedOnRequest() {
-    log.defer(seen(1));
+    log.defer(PEER, seen(1));
     log.syncDeferred();
     driver.drain();
     assertThat(durable).isEqualTo(1);
   }
 
   @Test
+  void replacesOnlyTheOneWithItsKey() throws IOException {
+    UUID other = new UUID(0, 3);
+    log.defer(other, new Batch(Runnable::run).add(new PeerSeen(3, other, 1, 77, 1_000)));
+    log.defer(PEER, seen(1));
+    log.defer(PEER, seen(2));
+    log.close();
+    assertThat(durable).isEqualTo(1);
+    open();
+    assertThat(log.recovered().peers()).containsOnlyKeys(PEER, other);
+    assertThat(log.recovered().peers().get(PEER).bootNumber()).isEqualTo(2);
+  }
+
+  @Test
   void isWrittenWhenTheLogIsClosed() throws IOException {
-    log.defer(seen(1));
+    log.defer(PEER, seen(1));
     log.close();
     open();
     assertThat(log.recovered().peers()).containsKey(PEER);
@@ -78,7 +91,7 @@ class DeferredBatchTest {
   @Test
   void newerBootOfAPeerCountsAlthoughItIsWrittenFirst() throws IOException {
     log.submit(seen(1));
-    log.defer(seen(2));
+    log.defer(PEER, seen(2));
     log.close();
     open();
     assertThat(log.recovered().peers().get(PEER).bootNumber()).isEqualTo(2);

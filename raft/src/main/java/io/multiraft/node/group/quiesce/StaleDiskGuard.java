@@ -173,7 +173,7 @@ public final class StaleDiskGuard implements PeerAdmission {
           new PeerSeen(peer.nodeId(), peer.incarnation(), bootNumber, known.bootNonce(), logOffset);
       long growth = logOffset - submittedLogOffset.getOrDefault(peer, 0L);
       if (growth >= Math.max(MAX_FORGOTTEN_LOG_BYTES, FORGOTTEN_BYTES_PER_PEER * seen.size())) {
-        log.defer(toPersist(peer, grown)); // the log keeps the newest record, in any order
+        log.defer(peer, toPersist(peer, grown)); // the log keeps the newest record, in any order
       } else {
         seen.put(peer, grown);
       }

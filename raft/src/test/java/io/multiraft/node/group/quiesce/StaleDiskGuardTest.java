@@ -169,6 +169,33 @@ class StaleDiskGuardTest {
     }
   }
 
+  @Test
+  void keepsOneLogOffsetOfEachPeerWhileTheDiskHangs() throws IOException {
+    List<NodeRef> peers = List.of(PEER, new NodeRef(3, new UUID(0, 3)));
+    SteppedDriver disk = new SteppedDriver();
+    try (NodeIdentity identity = NodeIdentity.open(files, DIRECTORY, 1);
+        NodeLog log = NodeLog.open(files, DIRECTORY, NodeLogConfig.of(identity), disk, e -> {})) {
+      NodeRef self = new NodeRef(identity.nodeId(), identity.incarnation());
+      StaleDiskGuard guard = new StaleDiskGuard(self, log, List.of(), Runnable::run);
+      for (NodeRef peer : peers) {
+        guard.admit(
+            Hello.of(peer.nodeId(), peer.incarnation(), List.of(FIRST), FrameLimits.DEFAULT));
+      }
+      disk.drain();
+
+      for (long offset = BOUND; offset <= 100 * BOUND; offset += BOUND) {
+        for (NodeRef peer : peers) {
+          guard.observeDurableLog(peer, 1, offset);
+        }
+        guard.tick();
+      }
+      disk.drain();
+
+      assertThat(log.metrics().batches()).as("a hello and an offset of each").isEqualTo(4);
+    }
+    life((guard, log) -> refuses(guard, hello(new Boot(2, 12, 100 * BOUND - 1), FIRST), "but had"));
+  }
+
   /** In an idle cluster, each node's log has only these records, and so grows like this one. */
   @Test
   void manyIdleNodesDoNotKeepEachOtherWriting() throws IOException {
