@@ -83,6 +83,15 @@ func TestItemsKeepTheirOrder(t *testing.T) {
 	}
 }
 
+func TestSignalsReachTheCommand(t *testing.T) {
+	for _, name := range []string{"INT", "TERM", "HUP"} {
+		script := "sleep 60 & trap 'kill -9 $!; exit 7' " + name + "; kill -" + name + " $PPID; wait"
+		if code := exitCode(run(0, 0, []string{"sh", "-c", script})); code != 7 {
+			t.Errorf("%s: %d", name, code)
+		}
+	}
+}
+
 func TestTheExitCodeIsThatOfTheCommand(t *testing.T) {
 	for script, wanted := range map[string]int{"exit 0": 0, "exit 3": 3, "kill -9 $$": 137} {
 		if code := exitCode(run(0, 0, []string{"sh", "-c", script})); code != wanted {

@@ -51,13 +51,38 @@ class PlanTest {
         .containsExactly("MULTIRAFT", "ETCD", "ETCD", "MULTIRAFT");
   }
 
+  @Test
+  void forwardingNodeTakesTurnsWithTheOtherServers() {
+    Plan plan = plan(3, List.of(SystemKind.MULTIRAFT, SystemKind.FORWARDED, SystemKind.ETCD));
+
+    assertThat(plan.sections().get(0).setups())
+        .map(setup -> setup.system().name())
+        .containsExactly("MULTIRAFT", "FORWARDED", "ETCD");
+    assertThat(plan.rolloutTurns())
+        .map(Enum::name)
+        .containsExactly(
+            "MULTIRAFT",
+            "FORWARDED",
+            "ETCD",
+            "ETCD",
+            "MULTIRAFT",
+            "FORWARDED",
+            "FORWARDED",
+            "ETCD",
+            "MULTIRAFT");
+  }
+
   private static Plan plan(int starts) {
+    return plan(starts, List.copyOf(EnumSet.complementOf(EnumSet.of(SystemKind.FORWARDED))));
+  }
+
+  private static Plan plan(int starts, List<SystemKind> systems) {
     return new Plan(
         Sheet.ALL,
         starts,
         starts,
         starts,
-        List.copyOf(EnumSet.complementOf(EnumSet.of(SystemKind.FORWARDED))),
+        systems,
         1,
         1,
         1,
