@@ -34,10 +34,16 @@ final class PreconditionPhase {
 
   void findCluster(GroupContext context) {
     RaftCluster cluster = index.cluster(context.clusterKey()).orElse(null);
+    List<String> unrecognized =
+        cluster == null ? List.of() : UnrecognizedValues.in(cluster.getSpec());
     if (cluster == null) {
       status.block(context, Reason.CLUSTER_NOT_FOUND, true, context.clusterKey());
-    } else if (!UnrecognizedValues.in(cluster.getSpec()).isEmpty()) {
-      context.end(Optional.empty()); // the RaftCluster's status says so
+    } else if (!unrecognized.isEmpty()) {
+      List<String> fields =
+          unrecognized.stream()
+              .map(field -> field + " of RaftCluster " + context.clusterKey())
+              .toList();
+      context.end(status.writeUnrecognized(context.group, fields).again());
     } else if (cluster.isMarkedForDeletion()) {
       status.block(context, Reason.CLUSTER_DELETING, true, context.clusterKey().name());
     }
