@@ -20,7 +20,7 @@ class SlowDiskTest {
     RaftServer follower = nodes.member(slow);
     ((Registers) follower.stateMachine()).setWatched(isWatched);
     nodes.run(ThreeNodes.ELECTION_NANOS / 10);
-    nodes.nodes.get(slow).hangSyncs(ThreeNodes.ELECTION_NANOS);
+    nodes.nodes.get(slow).hangSyncs(4 * ThreeNodes.ELECTION_NANOS);
     nodes.write(nodes.leader());
     nodes.idle(1);
     return follower;
@@ -43,6 +43,18 @@ class SlowDiskTest {
   void watchedFollowerAppliesAWriteBeforeItHasSyncedIt() {
     RaftServer follower = writeWithSlowFollower(true);
     assertThat(follower.status().appliedIndex()).isEqualTo(nodes.leader().status().appliedIndex());
+  }
+
+  @Test
+  void watchedFollowerKeepsUpWhileItsSyncTakesSeveralElectionTimeouts() {
+    RaftServer follower = writeWithSlowFollower(true);
+
+    for (int write = 0; write < 25; write++) {
+      nodes.write(nodes.leader());
+      nodes.idle(1);
+      assertThat(follower.status().appliedIndex())
+          .isEqualTo(nodes.leader().status().appliedIndex());
+    }
   }
 
   /** Such a record waits for the next write, so that it takes no sync of its own. */

@@ -91,9 +91,10 @@ final class InFlightRequests extends LongRows {
     return -1;
   }
 
-  boolean hasHeartbeatAfter(long nanos) {
+  /** Ignores heartbeats that cover entries after the index: their answers wait for a sync. */
+  boolean hasHeartbeatAfter(long nanos, long matchIndex) {
     for (int i = size() - 1; i >= 0; i--) {
-      if (isHeartbeat(i)) {
+      if (isHeartbeat(i) && previousIndex(i) <= matchIndex) {
         return sentNanos(i) - nanos > 0;
       }
     }

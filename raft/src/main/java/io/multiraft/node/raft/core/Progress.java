@@ -34,6 +34,10 @@ final class Progress {
   private long undeliveredCorrelation = Long.MIN_VALUE;
 
   private long announcedCommitIndex;
+
+  /** An early commit has overtaken this entry, and so would the next until that arrives. */
+  private long overtakenIndex;
+
   private boolean snapshotRequested;
   private boolean demandsSnapshot;
   private int snapshotFailures;
@@ -239,6 +243,7 @@ final class Progress {
         && inFlight.size() < limits.maxInFlightMessages()
         && mode == Mode.STREAM
         && !removed
+        && matchIndex >= overtakenIndex
         && Math.min(commitIndex, nextIndex - 1) > Math.max(announcedCommitIndex, matchIndex);
   }
 
@@ -313,8 +318,10 @@ final class Progress {
     long prevIndex = inFlight.previousIndex(sent);
     answered(sent, now);
     if (heartbeat && prevIndex > matchIndex) {
-      // It overtook its entries. The next acceptance asks for commits again.
-      announcedCommitIndex = Math.min(announcedCommitIndex, matchIndex);
+      // It overtook its entries, so the follower did not take even the acknowledged ones for
+      // committed.
+      announcedCommitIndex = 0;
+      overtakenIndex = Math.max(overtakenIndex, prevIndex);
     }
     if (heartbeat || mode == Mode.SNAPSHOT) {
       return;
@@ -454,9 +461,9 @@ final class Progress {
         && (inFlight.find(undeliveredCorrelation) >= 0 || !inFlight.hasEntries(oldest));
   }
 
-  /** Whether a heartbeat that was sent after this time is unanswered. */
+  /** Whether a heartbeat that needs no sync and was sent after this time is unanswered. */
   boolean hasHeartbeatInFlight(long afterNanos) {
-    return inFlight.hasHeartbeatAfter(afterNanos);
+    return inFlight.hasHeartbeatAfter(afterNanos, matchIndex);
   }
 
   /** Expires requests older than {@code maxAgeNanos}. */

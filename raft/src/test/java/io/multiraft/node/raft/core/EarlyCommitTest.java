@@ -2,12 +2,18 @@ package io.multiraft.node.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Server 2 has watches, and acknowledges entries after the leader has committed them. */
 class EarlyCommitTest {
-  private final Scenario s = Scenario.of(3);
+  /** With quiescence, as on nodes: only then do heartbeats pause. */
+  private final Scenario s =
+      new Scenario(
+          RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT)
+              .withQuiescenceAfter(Scenario.ELECTION.multipliedBy(2)),
+          List.of(Scenario.voter(1), Scenario.voter(2), Scenario.voter(3)));
 
   @BeforeEach
   void watch() {
@@ -53,8 +59,10 @@ class EarlyCommitTest {
     s.expect(
         """
         2 -> 1 no, try 2, term 1
+        1 -> 2 heartbeat behind 1/1, term 1, commit 2
         # the entry arrives
         2 -> 1 have 2, term 1
+        2 -> 1 have 1, term 1
         1 -> 2 heartbeat behind 2/1, term 1, commit 2
         2 -> 1 have 2, term 1
         2 commits 2
@@ -65,6 +73,48 @@ class EarlyCommitTest {
     commitWithoutServerTwo();
     s.deliverAll();
     assertThat(s.core(2).commitIndex()).as("the next one is early again").isEqualTo(3);
+  }
+
+  @Test
+  void followerBehindABacklogCommitsEachEntryThatItHasAcknowledged() {
+    for (int i = 0; i < 10; i++) {
+      s.propose(1, 1);
+    }
+    s.exchange(1, 3);
+
+    for (long index = 2; index <= 11; index++) {
+      exchangeHeartbeats();
+      s.deliverOne(1, 2);
+      s.deliver(2, 1);
+      exchangeHeartbeats();
+      assertThat(s.core(2).commitIndex()).isEqualTo(index);
+    }
+  }
+
+  /** One may be rejected, and the next accepted. A third would be the start of a loop. */
+  private void exchangeHeartbeats() {
+    for (int i = 0; i < 3; i++) {
+      s.fresh();
+      s.overtakeEntries(1, 2);
+      s.deliver(2, 1);
+      s.tick(1);
+    }
+    s.expect("");
+  }
+
+  @Test
+  void followerWhoseSyncHangsStillGetsHeartbeatsThatItCanAnswer() {
+    s.slowDisk(2);
+    for (int heartbeats = 0; heartbeats < 30; heartbeats++) {
+      if (heartbeats % 3 == 0) {
+        s.propose(1, 1);
+      }
+      s.tickIfDue(1);
+      s.deliverAll();
+      assertThat(s.core(1).peers().get(0).silentNanos()).isLessThan(Scenario.ELECTION.toNanos());
+      assertThat(s.core(2).commitIndex()).isEqualTo(s.core(1).commitIndex());
+      s.pass(Scenario.HEARTBEAT);
+    }
   }
 
   @Test

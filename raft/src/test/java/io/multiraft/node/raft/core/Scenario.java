@@ -214,6 +214,23 @@ final class Scenario {
     deliver(last);
   }
 
+  /** Delivers what has no entries, as a connection does that has a backlog of them. */
+  void overtakeEntries(int from, int to) {
+    for (InFlight next : inFlight(from, to)) {
+      if (!(next.message instanceof AppendRequest append) || append.entries().isEmpty()) {
+        network.remove(next);
+        deliver(next);
+      }
+    }
+  }
+
+  /** Delivers only the first message that is on its way from one to another. */
+  void deliverOne(int from, int to) {
+    InFlight first = inFlight(from, to).get(0);
+    network.remove(first);
+    deliver(first);
+  }
+
   private List<InFlight> inFlight(int from, int to) {
     return network.stream().filter(m -> m.from == from && m.to == to).toList();
   }
