@@ -38,6 +38,8 @@ final class Progress {
   /** An early commit has overtaken this entry, and so would the next until that arrives. */
   private long overtakenIndex;
 
+  private long overtakenNanos;
+
   private boolean snapshotRequested;
   private boolean demandsSnapshot;
   private int snapshotFailures;
@@ -236,14 +238,15 @@ final class Progress {
 
   /**
    * Whether the follower waits for the commit index of entries that it has not acknowledged. It
-   * holds the responses until they are durable, so the window limits these heartbeats too.
+   * holds the responses until they are durable, so the window limits these heartbeats too. An entry
+   * that was overtaken may have arrived long before a slow disk lets the follower say so.
    */
-  boolean awaitsEarlyCommit(long commitIndex, RaftLimits limits) {
+  boolean awaitsEarlyCommit(long commitIndex, RaftConfig config, long now) {
     return awaitsCommits
-        && inFlight.size() < limits.maxInFlightMessages()
+        && inFlight.size() < config.limits().maxInFlightMessages()
         && mode == Mode.STREAM
         && !removed
-        && matchIndex >= overtakenIndex
+        && (matchIndex >= overtakenIndex || now - overtakenNanos >= config.heartbeatNanos())
         && Math.min(commitIndex, nextIndex - 1) > Math.max(announcedCommitIndex, matchIndex);
   }
 
@@ -322,6 +325,7 @@ final class Progress {
       // committed.
       announcedCommitIndex = 0;
       overtakenIndex = Math.max(overtakenIndex, prevIndex);
+      overtakenNanos = now;
     }
     if (heartbeat || mode == Mode.SNAPSHOT) {
       return;

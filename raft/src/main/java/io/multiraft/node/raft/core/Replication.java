@@ -87,10 +87,10 @@ final class Replication {
       return;
     }
     peer.limitBatchBytes(response.nextBatchBytes());
-    peer.awaitsCommits(response.advice() == AppendResponse.Advice.TELL_COMMITS);
     if (!response.accepted()) {
       handleRejection(peer, response);
     } else if (response.nextIndex() - 1 <= state.log().lastIndex()) {
+      peer.awaitsCommits(response.advice() == AppendResponse.Advice.TELL_COMMITS);
       long matchBefore = peer.matchIndex();
       peer.accepted(response.correlation(), response.nextIndex() - 1, state.nowNanos());
       if (peer.matchIndex() > matchBefore) {
@@ -333,7 +333,7 @@ final class Replication {
     for (int i = 0; i < peers.size(); i++) {
       Progress peer = peers.get(i);
       last = Appends.sendEntries(state, peer, last);
-      if (peer.awaitsEarlyCommit(state.commitIndex(), config.limits())) {
+      if (peer.awaitsEarlyCommit(state.commitIndex(), config, state.nowNanos())) {
         Appends.sendEarlyCommit(state, peer);
       } else if (commitsToo || peer.awaitsCommits()) {
         sendCommitIndex(peer);

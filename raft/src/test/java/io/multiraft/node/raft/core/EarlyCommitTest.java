@@ -9,11 +9,12 @@ import org.junit.jupiter.api.Test;
 /** Server 2 has watches, and acknowledges entries after the leader has committed them. */
 class EarlyCommitTest {
   /** With quiescence, as on nodes: only then do heartbeats pause. */
+  private static final RaftConfig CONFIG =
+      RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT)
+          .withQuiescenceAfter(Scenario.ELECTION.multipliedBy(2));
+
   private final Scenario s =
-      new Scenario(
-          RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT)
-              .withQuiescenceAfter(Scenario.ELECTION.multipliedBy(2)),
-          List.of(Scenario.voter(1), Scenario.voter(2), Scenario.voter(3)));
+      new Scenario(CONFIG, List.of(Scenario.voter(1), Scenario.voter(2), Scenario.voter(3)));
 
   @BeforeEach
   void watch() {
@@ -76,6 +77,39 @@ class EarlyCommitTest {
   }
 
   @Test
+  void commitIndexThatOvertookItsEntryIsRepeatedAfterAHeartbeatIntervalIfTheSyncHangs() {
+    s.slowDisk(2);
+    commitWithoutServerTwo();
+    s.overtakeEntries(1, 2);
+    s.deliverAll();
+    assertThat(s.core(2).commitIndex()).isEqualTo(1);
+
+    s.pass(Scenario.HEARTBEAT);
+    s.tickIfDue(1);
+    s.deliverAll();
+
+    assertThat(s.core(2).commitIndex()).isEqualTo(2);
+  }
+
+  /** While writes are frequent, only a follower with watches is told at once. */
+  @Test
+  void rejectionIsFollowedByTheCommitIndexOfWhatIsAcknowledged() {
+    s.propose(1, 1);
+    s.propose(1, 1);
+    s.deliverOne(1, 2);
+    s.deliver(1, 3);
+    s.overtake(3, 1); // commits both
+    s.deliver(2, 1);
+    s.overtakeEntries(1, 2);
+    assertThat(s.core(2).commitIndex()).isEqualTo(1);
+
+    s.deliver(2, 1);
+    s.overtakeEntries(1, 2);
+
+    assertThat(s.core(2).commitIndex()).isEqualTo(2);
+  }
+
+  @Test
   void followerBehindABacklogCommitsEachEntryThatItHasAcknowledged() {
     for (int i = 0; i < 10; i++) {
       s.propose(1, 1);
@@ -121,20 +155,19 @@ class EarlyCommitTest {
   void onlyAMemberThatEntriesAreStreamedToIsToldEarly() {
     Progress follower = new Progress(2, 5, 1, 0);
     follower.awaitsCommits(true);
-    assertThat(follower.awaitsEarlyCommit(5, RaftLimits.DEFAULT)).as("while probing").isFalse();
+    assertThat(follower.awaitsEarlyCommit(5, CONFIG, 0)).as("while probing").isFalse();
 
     follower.accepted(1, 4, 0);
     follower.sentEntries(2, 4, 5, 0, 4, 0);
-    assertThat(follower.awaitsEarlyCommit(5, RaftLimits.DEFAULT)).isTrue();
+    assertThat(follower.awaitsEarlyCommit(5, CONFIG, 0)).isTrue();
 
     follower.removed(5, 3, 0);
-    assertThat(follower.awaitsEarlyCommit(5, RaftLimits.DEFAULT)).as("once removed").isFalse();
+    assertThat(follower.awaitsEarlyCommit(5, CONFIG, 0)).as("once removed").isFalse();
   }
 
   @Test
   void heartbeatsCountAgainstTheWindow() {
-    int window =
-        RaftConfig.of(Scenario.ELECTION, Scenario.HEARTBEAT).limits().maxInFlightMessages();
+    int window = CONFIG.limits().maxInFlightMessages();
     s.slowDisk(2);
     int early = 0;
     for (int index = 2; index < 2 + window; index++) {
