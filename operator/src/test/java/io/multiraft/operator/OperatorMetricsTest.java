@@ -44,6 +44,16 @@ class OperatorMetricsTest {
   }
 
   @Test
+  void fullGroupStaysFullWhileItsClusterHasAnUnknownValue() {
+    RaftGroupStatus full = status(100, Reason.NO_SPACE);
+    List<String> fields = List.of("spec.storage.lostVolumePolicy of RaftCluster a/demo");
+    RaftGroupStatus leftAlone =
+        full.withConditions(
+            1L, Conditions.unrecognized(full.conditions(), fields, 1, Instant.EPOCH));
+    assertThat(OperatorMetrics.space(leftAlone)).contains("full");
+  }
+
+  @Test
   void tellsGroupsThatWereNeverCreatedFromOutages() {
     assertThat(OperatorMetrics.isNotCreated(List.of())).isTrue();
     assertThat(OperatorMetrics.isNotCreated(unavailable(Reason.NOT_BOOTSTRAPPED))).isTrue();

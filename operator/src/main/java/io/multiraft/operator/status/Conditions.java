@@ -64,7 +64,7 @@ public final class Conditions {
 
   /**
    * Of a resource that asks for something that only a later version knows, and is left alone:
-   * whether it serves, as was said before, and that nothing is done.
+   * whether it serves and what problem it has, as was said before, and that nothing is done.
    *
    * @param fields whose values are not known
    */
@@ -80,6 +80,12 @@ public final class Conditions {
                 Finding.yes(ConditionType.STALLED, Reason.UNRECOGNIZED_VALUE, named)),
             generation,
             now);
+    // Alerts on it must not end, such as that for a full group.
+    find(before, ConditionType.HEALTHY)
+        .filter(known -> known.status() == Condition.Status.False)
+        .filter(known -> !known.reason().equals(Reason.UNRECOGNIZED_VALUE.text()))
+        .ifPresent(
+            problem -> after.replaceAll(one -> one.type().equals(problem.type()) ? problem : one));
     Stream.of(ConditionType.AVAILABLE, ConditionType.READY)
         .forEach(type -> find(before, type).ifPresent(known -> after.add(0, known)));
     return after;

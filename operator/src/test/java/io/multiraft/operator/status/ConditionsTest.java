@@ -16,6 +16,19 @@ class ConditionsTest {
   private static final Instant LATER = Instant.parse("2026-01-02T00:00:00Z");
 
   @Test
+  void unknownValuesAreTheProblemOfAResourceThatHadNoOther() {
+    List<Condition> healthy =
+        Conditions.merge(
+            null, List.of(Finding.yes(ConditionType.HEALTHY, Reason.NO_PROBLEMS)), 1, FIRST);
+
+    List<Condition> first = Conditions.unrecognized(healthy, List.of("spec.first"), 2, FIRST);
+    List<Condition> second = Conditions.unrecognized(first, List.of("spec.second"), 3, LATER);
+
+    assertThat(Conditions.find(second, ConditionType.HEALTHY).orElseThrow().message())
+        .contains("spec.second");
+  }
+
+  @Test
   void keepsTheTimeWhileTheStatusStays() {
     List<Condition> first =
         Conditions.merge(
