@@ -63,6 +63,48 @@ class StateOnDiskTest {
     assertThat(nodes.nodes.values()).allSatisfy(node -> assertThat(snapshots(node)).isEmpty());
   }
 
+  /**
+   * Kills all nodes but the one that lacks compacted entries, and restarts that of the leader. Its
+   * state then has the last write, but its log does not say that it is committed.
+   */
+  private static RaftServer restartAheadOfCommitIndex(ThreeNodes nodes, int leader, int behind)
+      throws IOException {
+    int other = 6 - leader - behind;
+    nodes.network.cutOneWay(leader, behind);
+    nodes.network.cutOneWay(other, behind);
+    nodes.run(3 * WHILE_NANOS, Set.of(leader));
+    long applied = nodes.member(leader).status().appliedIndex();
+    nodes.nodes.get(other).kill();
+    nodes.nodes.get(leader).kill();
+    nodes.nodes.get(leader).start();
+    nodes.idle(10);
+    assertThat(nodes.member(leader).status().commitIndex()).isLessThan(applied);
+    return nodes.member(leader);
+  }
+
+  @Test
+  void restartedLeaderSendsSnapshotToTheMemberThatItNeedsToCommit() throws IOException {
+    ThreeNodes nodes = new ThreeNodes(true);
+    int leader = nodes.leader().status().serverId();
+    int behind = leader % 3 + 1;
+    RaftServer restarted = restartAheadOfCommitIndex(nodes, leader, behind);
+
+    nodes.network.mendAll();
+    nodes.run(WHILE_NANOS, Set.of());
+
+    assertThat(nodes.member(behind).status().appliedIndex())
+        .isEqualTo(restarted.status().lastIndex());
+  }
+
+  @Test
+  void restartedMemberWithoutQuorumTakesSnapshotOfItsWholeState() throws IOException {
+    ThreeNodes nodes = new ThreeNodes(true);
+    int leader = nodes.leader().status().serverId();
+    RaftServer restarted = restartAheadOfCommitIndex(nodes, leader, leader % 3 + 1);
+
+    assertThat(result(nodes, restarted.snapshot())).isEqualTo(restarted.status().lastIndex());
+  }
+
   /** A backup needs the whole state, even if it is durable already. */
   @Test
   void takesSnapshotWhenAsked() throws IOException {

@@ -46,6 +46,9 @@ public final class Applier {
     /** The state machine was restored at this position. */
     void restored(AppliedPosition now);
 
+    /** The state on disk has applied this index, which is to be taken for committed. */
+    void needsCommit(long index);
+
     /** A window of entries is applied, and its hash can be compared. */
     void hashed(WindowHash window);
 
@@ -201,6 +204,11 @@ public final class Applier {
   public void committed(long index) {
     commitIndex = Math.max(commitIndex, index);
     next();
+  }
+
+  /** Continues after the state on disk without waiting for the group to commit that again. */
+  public void resumeNow() {
+    recovery.onDisk().ifPresent(point -> outcome.needsCommit(point.index()));
   }
 
   /** Restores the newest snapshot, which is ahead of the state machine. */

@@ -45,6 +45,7 @@ final class AppliedState implements Applier.Outcome {
   }
 
   private final RaftCore core;
+  private final ReplicaExecutor executor;
   private final Listener listener;
   @Prefetched private final Applier applier;
   private final CorruptionChecker corruptionChecker;
@@ -66,6 +67,7 @@ final class AppliedState implements Applier.Outcome {
       ReplicaContext context,
       Listener listener) {
     this.core = core;
+    this.executor = executor;
     this.listener = listener;
     this.usage = new UsageCounters(group.log().lastIndex(), loop);
     int groupId = group.groupId();
@@ -185,6 +187,11 @@ final class AppliedState implements Applier.Outcome {
     appliedIndex = now.index();
     core.applied(appliedIndex);
     listener.restored(appliedIndex);
+  }
+
+  @Override
+  public void needsCommit(long index) {
+    executor.execute(() -> core.appliedBeforeRestart(index, executor.stepNanos()));
   }
 
   @Override

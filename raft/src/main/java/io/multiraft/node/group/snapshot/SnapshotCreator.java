@@ -316,6 +316,9 @@ public final class SnapshotCreator implements SnapshotCallback {
         applier.snapshot(this);
       }
     } else {
+      if (!syncing) {
+        applier.resumeNow(); // without this snapshot, there may be no quorum that can commit
+      }
       compactRequired(recoverableIndex());
       waitingFollowers.clear(); // they ask again
       saved

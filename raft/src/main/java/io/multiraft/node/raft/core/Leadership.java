@@ -191,11 +191,16 @@ final class Leadership {
     if (index <= state.commitIndex() || state.log().term(index) != state.term()) {
       return false;
     }
+    commit(index);
+    return true;
+  }
+
+  /** Raises the commit index to an entry that is known to be committed. */
+  void commit(long index) {
     uncommitted.committed(index);
     if (state.commitFromLeader(index)) {
       configChanged();
     }
-    return true;
   }
 
   private void configChanged() {

@@ -217,6 +217,18 @@ final class Raft {
         && followerLog.answered(index);
   }
 
+  void appliedBeforeRestart(long index) {
+    if (index <= state.commitIndex()) {
+      return;
+    }
+    if (leadership() != null) {
+      leadership().commit(index);
+    } else {
+      state.commitTo(index);
+      roles.abandonCandidacy(); // the voters may have changed
+    }
+  }
+
   void connectionLost(int serverId) {
     forwardedReads.connectionLost(serverId);
     if (leadership() != null) {

@@ -375,6 +375,15 @@ public final class RaftCore {
     state.applied(index);
   }
 
+  /**
+   * Reports that a state machine on disk had applied this entry before a restart. So it is
+   * committed, although the commit index that was persisted may be lower.
+   */
+  public void appliedBeforeRestart(long index, long nowNanos) {
+    state.advanceTime(nowNanos);
+    raft.appliedBeforeRestart(index);
+  }
+
   /** Whether there is a Ready to take. Call it once after many inputs. */
   public boolean hasReady() {
     flush();

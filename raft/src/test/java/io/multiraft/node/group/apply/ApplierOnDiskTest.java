@@ -255,6 +255,9 @@ class ApplierOnDiskTest {
     }
 
     @Override
+    public void needsCommit(long index) {}
+
+    @Override
     public void hashed(WindowHash window) {}
 
     @Override

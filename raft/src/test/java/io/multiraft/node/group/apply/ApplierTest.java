@@ -579,6 +579,9 @@ class ApplierTest {
     }
 
     @Override
+    public void needsCommit(long index) {}
+
+    @Override
     public void hashed(WindowHash window) {
       windows.add(window);
     }

@@ -1113,6 +1113,9 @@ class SnapshotCreatorTest {
     }
 
     @Override
+    public void needsCommit(long index) {}
+
+    @Override
     public void hashed(WindowHash window) {}
 
     @Override

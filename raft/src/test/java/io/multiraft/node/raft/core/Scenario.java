@@ -321,6 +321,10 @@ final class Scenario {
     with(id, core -> core.setCommitsAwaited(true));
   }
 
+  void appliedBeforeRestart(int id, long index) {
+    with(id, core -> core.appliedBeforeRestart(index, nowNanos));
+  }
+
   void wake(int id) {
     with(id, core -> core.wake(nowNanos));
   }
