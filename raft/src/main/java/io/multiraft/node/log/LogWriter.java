@@ -245,9 +245,9 @@ final class LogWriter implements LogDriver.Steps {
 
   private void writeDeferred() throws IOException {
     if (deferred.isEmpty()) {
-      return; // most rounds, which then need no iterator
+      return; // most rounds, which then need no copy
     }
-    for (Object key : deferred.keySet()) {
+    for (Object key : List.copyOf(deferred.keySet())) {
       write(encode(deferred.remove(key)));
     }
   }
