@@ -191,11 +191,18 @@ class TracingTest {
       assertThat(write(cluster, 1, 2))
           .as("a node without a member forwards the call")
           .startsWith(PUT, PUT + " > " + PUT, PUT + " > " + PUT + " > raft.propose");
-      int before = spans.getFinishedSpanItems().size();
+      List<SpanData> before = raftSpans();
       cluster.node(2).groups().byId(7).orElseThrow().append(new byte[0]).get(60, TimeUnit.SECONDS);
-      assertThat(spans.getFinishedSpanItems())
+      assertThat(raftSpans())
           .as("a write without a trace of its caller begins none")
-          .hasSize(before);
+          .hasSameSizeAs(before);
     }
+  }
+
+  /** Other spans may end at any time, such as those of a forwarding node's probes. */
+  private List<SpanData> raftSpans() {
+    return spans.getFinishedSpanItems().stream()
+        .filter(span -> span.getName().startsWith("raft."))
+        .toList();
   }
 }
