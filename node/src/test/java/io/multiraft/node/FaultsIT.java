@@ -72,6 +72,7 @@ class FaultsIT {
         new RealCluster(
             directory, network.seats(), Duration.ofMillis(500), NodeCommand.javaOptions());
     cluster.addGroups(GROUP);
+    assertThat(network.addressesOfMachine()).as("addresses that disturb browsers").isEmpty();
   }
 
   @AfterEach

@@ -39,6 +39,11 @@ final class TestNetwork implements AutoCloseable {
     return prefix + "hub";
   }
 
+  /** The only device outside the namespaces. */
+  private String link() {
+    return prefix + "c";
+  }
+
   private String namespace(int node) {
     return prefix + "n" + node;
   }
@@ -82,21 +87,26 @@ final class TestNetwork implements AutoCloseable {
       run("ip", "-n", name, "link", "set", "eth0", "up");
       plug("port" + node);
     }
-    run(
-        "ip",
-        "link",
-        "add",
-        prefix + "c",
-        "type",
-        "veth",
-        "peer",
-        "name",
-        "client",
-        "netns",
-        hub());
-    run("ip", "address", "add", subnet + "254/24", "dev", prefix + "c");
-    run("ip", "link", "set", prefix + "c", "up");
+    connectTest();
+  }
+
+  /**
+   * Uses routes instead of an address. Chromium fails its requests with ERR_NETWORK_CHANGED when an
+   * address of the machine comes or goes, and the console's tests run at the same time.
+   */
+  private void connectTest() throws Exception {
+    String self = subnet + "254";
+    run("ip", "link", "add", link(), "type", "veth", "peer", "name", "client", "netns", hub());
+    tryToRun("ip", "link", "set", link(), "addrgenmode", "none"); // fails without IPv6
+    run("ip", "link", "set", link(), "up");
+    run("ip", "route", "add", "local", self, "dev", link());
+    run("ip", "route", "add", subnet + "0/24", "dev", link(), "src", self);
     plug("client");
+  }
+
+  /** Returns the addresses that this network has given the machine, as {@code ip} lists them. */
+  String addressesOfMachine() throws Exception {
+    return run("ip", "-oneline", "address", "show", "dev", link());
   }
 
   private void plug(String device) throws Exception {
@@ -169,19 +179,20 @@ final class TestNetwork implements AutoCloseable {
     }
   }
 
-  private static void run(String... command) throws Exception {
+  private static String run(String... command) throws Exception {
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (process.waitFor() != 0) {
       throw new IllegalStateException(String.join(" ", command) + ": " + text.strip());
     }
+    return text;
   }
 
   private static void tryToRun(String... command) throws Exception {
     try {
       run(command);
     } catch (IllegalStateException e) {
-      // there was no fault
+      // there was nothing to change
     }
   }
 
@@ -195,7 +206,7 @@ final class TestNetwork implements AutoCloseable {
   }
 
   private void takeAway() throws Exception {
-    tryToRun("ip", "link", "del", prefix + "c");
+    tryToRun("ip", "link", "del", link());
     List<String> names = new ArrayList<>();
     for (int node = 0; node < nodes; node++) {
       names.add(namespace(node));
