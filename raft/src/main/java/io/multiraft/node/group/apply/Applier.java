@@ -46,8 +46,8 @@ public final class Applier {
     /** The state machine was restored at this position. */
     void restored(AppliedPosition now);
 
-    /** The state on disk has applied this index, which is to be taken for committed. */
-    void needsCommit(long index);
+    /** The state on disk ends at this index, which now counts as committed. */
+    void commitStateOnDisk(long index);
 
     /** A window of entries is applied, and its hash can be compared. */
     void hashed(WindowHash window);
@@ -207,8 +207,8 @@ public final class Applier {
   }
 
   /** Continues after the state on disk without waiting for the group to commit that again. */
-  public void resumeNow() {
-    recovery.onDisk().ifPresent(point -> outcome.needsCommit(point.index()));
+  public void commitStateOnDisk() {
+    recovery.onDisk().ifPresent(point -> outcome.commitStateOnDisk(point.index()));
   }
 
   /** Restores the newest snapshot, which is ahead of the state machine. */

@@ -190,8 +190,8 @@ final class AppliedState implements Applier.Outcome {
   }
 
   @Override
-  public void needsCommit(long index) {
-    executor.execute(() -> core.appliedBeforeRestart(index, executor.stepNanos()));
+  public void commitStateOnDisk(long index) {
+    executor.execute(() -> core.commitStateOnDisk(index, executor.stepNanos()));
   }
 
   @Override

@@ -317,7 +317,8 @@ public final class SnapshotCreator implements SnapshotCallback {
       }
     } else {
       if (!syncing) {
-        applier.resumeNow(); // without this snapshot, there may be no quorum that can commit
+        applier
+            .commitStateOnDisk(); // without this snapshot, there may be no quorum that can commit
       }
       compactRequired(recoverableIndex());
       waitingFollowers.clear(); // they ask again

@@ -217,13 +217,17 @@ final class Raft {
         && followerLog.answered(index);
   }
 
-  void appliedBeforeRestart(long index) {
-    if (index <= state.commitIndex()) {
-      return;
-    }
-    if (leadership() != null) {
+  void commitStateOnDisk(long index) {
+    if (leadership() == null) {
+      learnCommit(index);
+    } else if (index > state.commitIndex()) {
       leadership().commit(index);
-    } else {
+    }
+  }
+
+  /** A member that does not lead learns of a commit other than from its leader. */
+  private void learnCommit(long index) {
+    if (index > state.commitIndex()) {
       state.commitTo(index);
       roles.abandonCandidacy(); // the voters may have changed
     }
@@ -335,16 +339,17 @@ final class Raft {
   }
 
   /**
-   * Only followers learn the commit index from others; a leader determines it itself. Members that
-   * a recovery gave up may have other entries with the same terms.
+   * Learns the commit index from another member, as far as the two logs are equal. This may be the
+   * only way for a member to learn that it is a voter, and it may be the only one that can win.
+   *
+   * <p>A leader determines the index itself. Members that a recovery gave up may have other entries
+   * with the same terms.
    */
   private void learnCommit(int fromServerId, long lastLogTerm, long lastLogIndex, long commit) {
-    long before = state.commitIndex();
-    if (leadership() == null && !roles.wasRemoved(fromServerId)) {
-      state.learnCommit(fromServerId, lastLogTerm, lastLogIndex, commit);
-    }
-    if (state.commitIndex() > before) {
-      roles.abandonCandidacy();
+    if (leadership() == null
+        && !roles.wasRemoved(fromServerId)
+        && !state.membership().isNuRaftServer(fromServerId)) {
+      learnCommit(Math.min(commit, state.lastCommonIndex(lastLogTerm, lastLogIndex)));
     }
   }
 

@@ -376,12 +376,12 @@ public final class RaftCore {
   }
 
   /**
-   * Reports that a state machine on disk had applied this entry before a restart. So it is
-   * committed, although the commit index that was persisted may be lower.
+   * Commits up to the last entry that a state on disk had applied when it was opened. The commit
+   * index that was persisted may be lower.
    */
-  public void appliedBeforeRestart(long index, long nowNanos) {
+  public void commitStateOnDisk(long index, long nowNanos) {
     state.advanceTime(nowNanos);
-    raft.appliedBeforeRestart(index);
+    raft.commitStateOnDisk(index);
   }
 
   /** Whether there is a Ready to take. Call it once after many inputs. */

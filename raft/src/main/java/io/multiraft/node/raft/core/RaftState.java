@@ -351,17 +351,6 @@ final class RaftState {
   }
 
   /**
-   * Learns the commit index from another member, as far as the two logs are equal. This may be the
-   * only way for a member to learn that it is a voter, and it may be the only one that can win.
-   */
-  void learnCommit(int fromServerId, long lastLogTerm, long lastLogIndex, long commitIndexThere) {
-    long index = Math.min(commitIndexThere, lastCommonIndex(lastLogTerm, lastLogIndex));
-    if (index > commitIndex && !membership.isNuRaftServer(fromServerId)) {
-      commitTo(index);
-    }
-  }
-
-  /**
    * Returns how much of a log with this last entry is committed as far as known here, 0 if unknown.
    */
   long commitIndexOfLog(long lastLogTerm, long lastLogIndex) {
@@ -373,7 +362,7 @@ final class RaftState {
    * of a term come from one leader, so two logs with entries of the same term are equal up to the
    * last one that both have (Raft, figure 3).
    */
-  private long lastCommonIndex(long lastLogTerm, long lastLogIndex) {
+  long lastCommonIndex(long lastLogTerm, long lastLogIndex) {
     long index = Math.min(lastLogIndex, log.lastIndex());
     while (index >= log.firstIndex() && log.term(index) > lastLogTerm) {
       index--;

@@ -255,7 +255,7 @@ class ApplierOnDiskTest {
     }
 
     @Override
-    public void needsCommit(long index) {}
+    public void commitStateOnDisk(long index) {}
 
     @Override
     public void hashed(WindowHash window) {}

@@ -579,7 +579,7 @@ class ApplierTest {
     }
 
     @Override
-    public void needsCommit(long index) {}
+    public void commitStateOnDisk(long index) {}
 
     @Override
     public void hashed(WindowHash window) {

@@ -66,6 +66,7 @@ class SnapshotCreatorTest {
   private long nowNanos;
   private long keptFromIndex;
   private long loggedIndex;
+  private long indexOnDisk;
   private boolean reportsCompaction;
   private final LaggingFollowers laggingFollowers =
       new LaggingFollowers(() -> List.of(new PeerStatus(2, 0, 1, 0)), 1);
@@ -664,6 +665,42 @@ class SnapshotCreatorTest {
     assertThat(taken).isCompletedWithValue(10L);
   }
 
+  /** Restarts with a state at index 10, while the log says only of 6 that it is committed. */
+  private void restartAheadOfCommitIndex() throws IOException {
+    start(MachineOnDisk::new);
+    commit(4);
+    settle();
+    creator.prepareCompaction(4);
+    settle();
+    commit(6);
+    settle();
+    indexOnDisk = 10;
+    start(MachineOnDisk::new, saved.newestMeta());
+    applier.committed(6);
+    settle();
+  }
+
+  @Test
+  void snapshotForFollowerCommitsTheStateOnDisk() throws IOException {
+    restartAheadOfCommitIndex();
+
+    creator.takeFor(2);
+    settle();
+
+    assertThat(applier.appliedIndex()).isEqualTo(10);
+  }
+
+  /** The index is the program's word, so it is trusted only when nothing else helps. */
+  @Test
+  void syncLeavesTheCommitOfTheStateOnDiskToTheGroup() throws IOException {
+    restartAheadOfCommitIndex();
+
+    creator.compact(6);
+    settle();
+
+    assertThat(applier.appliedIndex()).isLessThan(10);
+  }
+
   @Test
   void keepsLogWhileStateOfDamagedSnapshotIsRebuilt() throws IOException {
     rebuildStateInMemoryUpTo(6);
@@ -1113,7 +1150,9 @@ class SnapshotCreatorTest {
     }
 
     @Override
-    public void needsCommit(long index) {}
+    public void commitStateOnDisk(long index) {
+      loopTasks.add(() -> applier.committed(index));
+    }
 
     @Override
     public void hashed(WindowHash window) {}
@@ -1127,7 +1166,7 @@ class SnapshotCreatorTest {
   private final class MachineOnDisk extends Machine implements OnDiskStateMachine {
     @Override
     public long open(Path directory) {
-      return 0;
+      return indexOnDisk;
     }
 
     @Override

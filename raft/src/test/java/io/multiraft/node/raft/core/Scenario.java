@@ -321,8 +321,8 @@ final class Scenario {
     with(id, core -> core.setCommitsAwaited(true));
   }
 
-  void appliedBeforeRestart(int id, long index) {
-    with(id, core -> core.appliedBeforeRestart(index, nowNanos));
+  void commitStateOnDisk(int id, long index) {
+    with(id, core -> core.commitStateOnDisk(index, nowNanos));
   }
 
   void wake(int id) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Server 1 has committed entry 2, and has forgotten that in a restart. */
-class AppliedBeforeRestartTest {
+class CommitStateOnDiskTest {
   private final Scenario s = Scenario.of(3);
 
   @BeforeEach
@@ -31,7 +31,7 @@ class AppliedBeforeRestartTest {
   void candidateGivesUpSinceTheVotersMayHaveChanged() {
     becomeCandidate();
 
-    s.appliedBeforeRestart(1, 2);
+    s.commitStateOnDisk(1, 2);
 
     assertThat(s.core(1).commitIndex()).isEqualTo(2);
     assertThat(s.core(1).role()).isEqualTo(Role.FOLLOWER);
@@ -41,7 +41,7 @@ class AppliedBeforeRestartTest {
   void indexThatIsKnownChangesNothing() {
     becomeCandidate();
 
-    s.appliedBeforeRestart(1, 1);
+    s.commitStateOnDisk(1, 1);
 
     assertThat(s.core(1).role()).isEqualTo(Role.CANDIDATE);
   }
@@ -53,7 +53,7 @@ class AppliedBeforeRestartTest {
     assertThat(s.core(1).role()).isEqualTo(Role.LEADER);
     s.fresh();
 
-    s.appliedBeforeRestart(1, 2);
+    s.commitStateOnDisk(1, 2);
 
     s.expect("1 commits 2\n");
   }
