@@ -146,7 +146,7 @@ final class GroupStatusStep {
         before.withConditions(
             generation,
             Conditions.unrecognized(before.conditions(), fields, generation, Instant.now()));
-    return after.equals(before) ? Outcome.unchanged() : write(group, after);
+    return after.equals(before) ? Outcome.unchanged() : writeInTurn(group, after);
   }
 
   /**
@@ -263,11 +263,20 @@ final class GroupStatusStep {
     if (differedNanos < patience.toNanos()) {
       return Outcome.later(patience.minusNanos(differedNanos));
     }
-    if (!firstReady && !limiter.tryAcquire(GroupPlan.cluster(group), GroupPlan.name(group))) {
-      return Outcome.later(WaitQueue.RECHECK_AFTER);
+    if (!firstReady) {
+      return writeInTurn(group, after);
     }
     stopWaiting(group);
     return write(group, after);
+  }
+
+  /** Writes if the limit for all groups allows it; else the group is woken when it does. */
+  private Outcome writeInTurn(RaftGroup group, RaftGroupStatus status) {
+    if (!limiter.tryAcquire(GroupPlan.cluster(group), GroupPlan.name(group))) {
+      return Outcome.later(WaitQueue.RECHECK_AFTER);
+    }
+    stopWaiting(group);
+    return write(group, status);
   }
 
   private static boolean isWorse(RaftGroupStatus before, GroupAssessment assessment) {

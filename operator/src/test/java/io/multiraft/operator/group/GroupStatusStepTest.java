@@ -70,6 +70,22 @@ class GroupStatusStepTest {
     assertThat(woken).hasSize(59).doesNotHaveDuplicates();
   }
 
+  /** One field of a RaftCluster changes the status of all its groups. */
+  @Test
+  void unrecognizedValuesAreReportedWithinTheLimit() throws Exception {
+    List<String> woken = new ArrayList<>();
+    WriteLimiter limiter = new WriteLimiter(group -> woken.add(group.name()), () -> 0);
+    try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(group(0)))) {
+      GroupStatusStep step = new GroupStatusStep(api.client(), Duration.ZERO, limiter);
+      for (int i = 0; i < WriteLimiter.MAX_PER_SECOND + 2; i++) {
+        step.writeUnrecognized(group(i), List.of("spec.tls.mode of RaftCluster default/demo"));
+      }
+      assertThat(api.asked()).hasSize(WriteLimiter.MAX_PER_SECOND);
+    }
+    limiter.wakeWaiting();
+    assertThat(woken).containsExactly("g50", "g51");
+  }
+
   private static RaftGroup group(int number) {
     return Serialization.unmarshal(
         """
