@@ -54,6 +54,13 @@ public final class BenchCommand implements Callable<Integer> {
   private List<String> only = List.of();
 
   @Option(
+      names = "--cold-load",
+      paramLabel = "NAME",
+      split = ",",
+      description = "The workloads of cold-start, each with servers of its own. Default: one-64.")
+  private List<String> coldLoad = List.of();
+
+  @Option(
       names = "--systems",
       paramLabel = "NAME",
       split = ",",
@@ -152,7 +159,7 @@ public final class BenchCommand implements Callable<Integer> {
     Plan plan =
         new Plan(
             sheets(),
-            only.isEmpty() || only.contains(COLD_START) ? starts() : 0,
+            newServers(),
             only.contains(LARGE_STORE) ? starts() : 0,
             only.contains(ROLLOUT) ? starts() : 0,
             kinds(),
@@ -248,6 +255,20 @@ public final class BenchCommand implements Callable<Integer> {
     names.addAll(List.of(COLD_START, LARGE_STORE, ROLLOUT));
     check("--only", only, names);
     return Sheet.chosen(only);
+  }
+
+  private Plan.NewServers newServers() {
+    boolean measured = only.isEmpty() || only.contains(COLD_START);
+    if (!measured && !coldLoad.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "--cold-load needs cold-start in --only");
+    }
+    check(
+        "--cold-load",
+        coldLoad,
+        Sheet.ALL.stream().filter(Sheet::suitsNewServers).map(Sheet::name).toList());
+    return new Plan.NewServers(
+        Sheet.chosen(coldLoad.isEmpty() ? List.of(Finding.ColdStart.USUAL_SHEET) : coldLoad),
+        measured ? starts() : 0);
   }
 
   private List<SystemKind> kinds() {

@@ -66,12 +66,18 @@ sealed interface Finding {
   /**
    * Three new servers under load.
    *
+   * @param sheet its name
    * @param readyMillis from the start of the processes until all answer
    * @param stretches the load's results one after the other, from then on
    */
-  record ColdStart(SystemKind system, long readyMillis, List<RoundResult> stretches)
+  record ColdStart(String sheet, SystemKind system, long readyMillis, List<RoundResult> stretches)
       implements Finding {
     static final int STRETCH_SECONDS = 10;
+    static final String USUAL_SHEET = "one-64";
+
+    public ColdStart {
+      sheet = sheet == null ? USUAL_SHEET : sheet; // older files name none
+    }
   }
 
   /**

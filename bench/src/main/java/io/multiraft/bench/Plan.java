@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 /**
  * What a run does.
  *
- * @param starts how often new servers of each system are measured; 0 for never
  * @param largeStores how often each system does the work with a large store
  * @param rollouts how often the servers of each system are restarted with a large store
  * @param rounds of each system and sheet
@@ -19,7 +18,7 @@ import java.util.stream.IntStream;
  */
 record Plan(
     List<Sheet> sheets,
-    int starts,
+    NewServers newServers,
     int largeStores,
     int rollouts,
     List<SystemKind> systems,
@@ -41,8 +40,15 @@ record Plan(
   /** Setups that take turns: all of them are in memory until the last is done. */
   record Section(List<Setup> setups) {}
 
-  /** New servers, and for how long they are under load. */
-  record Start(SystemKind system, int seconds) {}
+  /**
+   * What is measured on servers that have just started.
+   *
+   * @param starts of each system, for each sheet; 0 for none
+   */
+  record NewServers(List<Sheet> sheets, int starts) {}
+
+  /** New servers, their load, and for how long it lasts. */
+  record Start(SystemKind system, Sheet sheet, int seconds) {}
 
   /**
    * With one group, servers for etcd's clients take turns. Then libraries do, Multiraft's also with
@@ -88,14 +94,18 @@ record Plan(
 
   /**
    * The starts take turns. New servers cannot pause, since Java would compile meanwhile, so each
-   * turn is short. Only the last is followed for a minute, and only Multiraft changes that long.
+   * turn is short. With a single sheet, Multiraft's last is followed for a minute; etcd does not
+   * change that long.
    */
   List<Start> coldStarts() {
     List<Start> all = new ArrayList<>();
-    for (int left = starts; left > 0; left--) {
-      for (SystemKind system : serverTurns(left)) {
-        boolean isFollowed = left == 1 && system == SystemKind.MULTIRAFT;
-        all.add(new Start(system, isFollowed ? MINUTE_SECONDS : COMPARED_SECONDS));
+    List<Sheet> loads = newServers.sheets();
+    for (int left = newServers.starts(); left > 0; left--) {
+      for (Sheet sheet : loads) {
+        for (SystemKind system : serverTurns(left)) {
+          boolean isFollowed = left == 1 && loads.size() == 1 && system == SystemKind.MULTIRAFT;
+          all.add(new Start(system, sheet, isFollowed ? MINUTE_SECONDS : COMPARED_SECONDS));
+        }
       }
     }
     return all;

@@ -160,32 +160,44 @@ final class Report {
     return results.median(sheet, SystemKind.LIBRARY, round -> round.load().requestsPerSecond());
   }
 
-  /** Medians over the starts of each system, for as long as any of them was measured. */
+  /** Medians over the starts of each sheet and system, for as long as any of them was measured. */
   private void coldStarts() {
     List<Finding.ColdStart> all = results.all(Finding.ColdStart.class);
     int stretches = all.stream().mapToInt(start -> start.stretches().size()).max().orElse(0);
     if (stretches == 0) {
       return;
     }
-    List<String> header = new ArrayList<>(List.of("new servers", "ready after"));
+    List<String> header = new ArrayList<>(List.of("new servers", "system", "ready after"));
     for (int i = 0; i < stretches; i++) {
       int seconds = Finding.ColdStart.STRETCH_SECONDS;
-      header.add(format("puts/s, %d–%d s", i * seconds, (i + 1) * seconds));
+      header.add(format("1/s, %d–%d s", i * seconds, (i + 1) * seconds));
     }
-    header(1, header);
-    for (SystemKind system : SystemKind.values()) {
-      List<Finding.ColdStart> starts = all.stream().filter(s -> s.system() == system).toList();
-      if (!starts.isEmpty()) {
-        OptionalDouble ready =
-            Results.median(starts.stream().mapToDouble(start -> start.readyMillis() / 1e3));
-        List<String> cells = new ArrayList<>(List.of(system.title(), text("%.1f s", ready)));
-        for (int i = 0; i < stretches; i++) {
-          cells.add(throughput(starts, i));
+    header(2, header);
+    for (Sheet sheet : Sheet.ALL) {
+      for (SystemKind system : SystemKind.values()) {
+        List<Finding.ColdStart> starts =
+            all.stream()
+                .filter(start -> start.system() == system && start.sheet().equals(sheet.name()))
+                .toList();
+        if (!starts.isEmpty()) {
+          row(coldStartCells(sheet, starts, stretches));
         }
-        row(cells);
       }
     }
     line("");
+  }
+
+  private static List<String> coldStartCells(
+      Sheet sheet, List<Finding.ColdStart> starts, int stretches) {
+    OptionalDouble ready =
+        Results.median(starts.stream().mapToDouble(start -> start.readyMillis() / 1e3));
+    List<String> cells =
+        new ArrayList<>(
+            List.of(sheet.title(), starts.get(0).system().title(), text("%.1f s", ready)));
+    for (int i = 0; i < stretches; i++) {
+      cells.add(throughput(starts, i));
+    }
+    return cells;
   }
 
   /** Medians over the turns of each system. */

@@ -1,6 +1,5 @@
 package io.multiraft.bench;
 
-import io.multiraft.bench.load.Request;
 import io.multiraft.bench.load.RoundResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,8 +29,6 @@ final class Runner {
 
   /** Ctrl-C may end the servers and the load before it interrupts the run. That is no failure. */
   private static final int SIGNAL_MILLIS = 500;
-
-  private static final int COLD_OUTSTANDING = 64;
 
   private final Path home;
   private final Path directory;
@@ -212,12 +209,13 @@ final class Runner {
     SystemKind kind = start.system();
     try (Cluster cluster = start(kind, 1)) {
       say("%s: new servers ready after %d ms", kind.title(), cluster.startMillis());
+      Sheet sheet = start.sheet();
       List<RoundResult> stretches = new ArrayList<>();
       int seconds = Finding.ColdStart.STRETCH_SECONDS;
       for (int i = 0; i < start.seconds() / seconds; i++) {
-        stretches.add(cluster.load(Request.PUT, COLD_OUTSTANDING, seconds * 1_000));
+        stretches.add(cluster.load(sheet.request(), sheet.outstanding(), seconds * 1_000));
       }
-      results.add(new Finding.ColdStart(kind, cluster.startMillis(), stretches));
+      results.add(new Finding.ColdStart(sheet.name(), kind, cluster.startMillis(), stretches));
     }
   }
 

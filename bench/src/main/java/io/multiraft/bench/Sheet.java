@@ -101,6 +101,15 @@ record Sheet(
         && Set.of(Request.PUT, Request.GET, Request.LIST, Request.TXN).contains(request);
   }
 
+  /** Whether new servers can begin with it at once: one group, and nothing to set up. */
+  boolean suitsNewServers() {
+    return systems.containsAll(ETCD_API)
+        && groups == 1
+        && watches == 0
+        && !hasLargeValues()
+        && !hasOwnClients;
+  }
+
   private boolean hasLargeValues() {
     return valueBytes > USUAL_VALUE_BYTES;
   }

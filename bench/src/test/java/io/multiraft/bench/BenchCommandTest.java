@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,15 +18,21 @@ class BenchCommandTest {
   @ParameterizedTest
   @CsvSource({
     "--only=gets-1, none of --systems ratis does any of --only gets-1",
-    "--tls, --tls with --systems ratis: choose from multiraft"
+    "--tls, --tls with --systems ratis: choose from multiraft",
+    "--cold-load=watches-64, --cold-load watches-64: choose from one-1",
+    "--cold-load=one-1 --only=one-1, --cold-load needs cold-start in --only"
   })
-  void refusesChoicesThatMeasureNothing(String option, String reason, @TempDir Path work) {
+  void refusesChoicesThatMeasureNothing(String options, String reason, @TempDir Path work) {
     StringWriter errors = new StringWriter();
 
     int exitCode =
         new CommandLine(BenchCommand.class)
             .setErr(new PrintWriter(errors))
-            .execute("--systems=ratis", option, "--work=" + work);
+            .execute(
+                Stream.concat(
+                        Stream.of("--systems=ratis", "--work=" + work),
+                        Stream.of(options.split(" ")))
+                    .toArray(String[]::new));
 
     assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
     assertThat(errors.toString()).contains(reason);

@@ -45,6 +45,16 @@ class PlanTest {
   }
 
   @Test
+  void eachColdLoadGetsItsOwnShortStarts() {
+    Plan plan = plan(1, List.of(SystemKind.MULTIRAFT, SystemKind.ETCD), List.of("one-1", "gets-1"));
+
+    assertThat(plan.coldStarts())
+        .map(start -> start.sheet().name() + " " + start.system() + " " + start.seconds())
+        .containsExactly(
+            "one-1 ETCD 20", "one-1 MULTIRAFT 20", "gets-1 ETCD 20", "gets-1 MULTIRAFT 20");
+  }
+
+  @Test
   void largeStoresTakeTurns() {
     assertThat(plan(2).largeStoreTurns())
         .map(Enum::name)
@@ -77,9 +87,13 @@ class PlanTest {
   }
 
   private static Plan plan(int starts, List<SystemKind> systems) {
+    return plan(starts, systems, List.of("one-64"));
+  }
+
+  private static Plan plan(int starts, List<SystemKind> systems, List<String> coldLoad) {
     return new Plan(
         Sheet.ALL,
-        starts,
+        new Plan.NewServers(Sheet.chosen(coldLoad), starts),
         starts,
         starts,
         systems,

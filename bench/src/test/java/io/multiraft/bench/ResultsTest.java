@@ -30,7 +30,7 @@ class ResultsTest {
     results.add(FindingRounds.of(SHEET, SystemKind.ETCD, 3_000, 10));
     results.add(FindingRounds.of(SHEET, SystemKind.JRAFT, 300, 10));
     RoundResult stretch = stretch(5_000, 0);
-    results.add(new Finding.ColdStart(SystemKind.ETCD, 1_500, List.of(stretch, stretch)));
+    results.add(new Finding.ColdStart("one-64", SystemKind.ETCD, 1_500, List.of(stretch, stretch)));
     results.add(
         new Finding.Failure(SystemKind.JRAFT, "100 groups", "server 1 has ended\nwith a | in it"));
   }
@@ -51,28 +51,43 @@ class ResultsTest {
             "| puts, 1 group, 1 outstanding | Multiraft | 10.0 | 2.0 | 5.0 | 12.50 | 0.0200 |")
         .contains("| puts, 1 group, 1 outstanding | SOFAJRaft | 10.0 | 2.0 | 5.0 | 12.50 |  |")
         .contains("| Multiraft | 1 | 4.2 s | 100 MiB | 30 |")
-        .contains("| new servers | ready after | puts/s, 0–10 s | puts/s, 10–20 s |")
-        .contains("| etcd | 1.5 s | 500 | 500 |")
+        .contains("| new servers | system | ready after | 1/s, 0–10 s | 1/s, 10–20 s |")
+        .contains("| puts, 1 group, 64 outstanding | etcd | 1.5 s | 500 | 500 |")
         .contains("| SOFAJRaft | 100 groups | server 1 has ended with a \\| in it |");
   }
 
   @Test
   void startsHaveMediansAndFailuresForAsLongAsOneWasMeasured() throws Exception {
     SystemKind system = SystemKind.MULTIRAFT;
-    results.add(new Finding.ColdStart(system, 9_000, List.of(stretch(100, 2), stretch(900, 0))));
-    results.add(new Finding.ColdStart(system, 2_000, List.of(stretch(200, 0), stretch(300, 0))));
+    results.add(
+        new Finding.ColdStart("one-64", system, 9_000, List.of(stretch(100, 2), stretch(900, 0))));
+    results.add(
+        new Finding.ColdStart("one-64", system, 2_000, List.of(stretch(200, 0), stretch(300, 0))));
     results.add(
         new Finding.ColdStart(
-            system, 1_000, List.of(stretch(800, 1), stretch(400, 0), stretch(700, 0))));
+            "one-64", system, 1_000, List.of(stretch(800, 1), stretch(400, 0), stretch(700, 0))));
+    results.add(new Finding.ColdStart("gets-1", system, 3_000, List.of(stretch(900, 0))));
 
     assertThat(Report.of(results))
         .contains(
             """
-            | new servers | ready after | puts/s, 0–10 s | puts/s, 10–20 s | puts/s, 20–30 s |
-            | --- | ---: | ---: | ---: | ---: |
-            | Multiraft | 2.0 s | 20 (3 failed) | 40 | 70 |
-            | etcd | 1.5 s | 500 | 500 |  |
+            | new servers | system | ready after | 1/s, 0–10 s | 1/s, 10–20 s | 1/s, 20–30 s |
+            | --- | --- | ---: | ---: | ---: | ---: |
+            | puts, 1 group, 64 outstanding | Multiraft | 2.0 s | 20 (3 failed) | 40 | 70 |
+            | puts, 1 group, 64 outstanding | etcd | 1.5 s | 500 | 500 |  |
+            | gets, 1 group, 1 outstanding | Multiraft | 3.0 s | 90 |  |  |
             """);
+  }
+
+  @Test
+  void startsOfOlderFilesHadTheUsualLoad() throws Exception {
+    Path file = directory.resolve("results.json");
+    String written = Files.readString(file);
+    String older = written.replace("\"sheet\":\"one-64\",", "");
+    assertThat(older).isNotEqualTo(written);
+    Files.writeString(file, older);
+
+    assertThat(Report.of(Results.open(file))).isEqualTo(Report.of(results));
   }
 
   @Test

@@ -20,7 +20,16 @@ class RunnerTest {
   @BeforeEach
   void planThreeStarts(@TempDir Path unbuilt) throws IOException {
     Plan threeStarts =
-        new Plan(List.of(), 3, 0, 0, SYSTEMS, 1, 1, 1, new ServerOptions("", 0, Optional.empty()));
+        new Plan(
+            List.of(),
+            new Plan.NewServers(Sheet.chosen(List.of("one-64")), 3),
+            0,
+            0,
+            SYSTEMS,
+            1,
+            1,
+            1,
+            new ServerOptions("", 0, Optional.empty()));
     results = Results.create(unbuilt.resolve("results.json"));
     runner = new Runner(unbuilt, unbuilt.resolve("run"), threeStarts, results);
   }
