@@ -317,8 +317,8 @@ public final class SnapshotCreator implements SnapshotCallback {
       }
     } else {
       if (!syncing) {
-        applier
-            .commitStateOnDisk(); // without this snapshot, there may be no quorum that can commit
+        // Without this snapshot, there may be no quorum that can commit.
+        applier.commitStateOnDisk();
       }
       compactRequired(recoverableIndex());
       waitingFollowers.clear(); // they ask again
