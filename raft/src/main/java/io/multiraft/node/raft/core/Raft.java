@@ -325,7 +325,8 @@ final class Raft {
 
   private void handlePreVote(int fromServerId, PreVoteRequest request) {
     election.candidateHeard(fromServerId);
-    learnCommit(fromServerId, request.lastLogTerm(), request.lastLogIndex(), request.commitIndex());
+    learnCommitFrom(
+        fromServerId, request.lastLogTerm(), request.lastLogIndex(), request.commitIndex());
     PreVoteResponse answer = election.answer(fromServerId, request);
     state.send(fromServerId, answer);
     if (!answer.accepted()) {
@@ -345,7 +346,7 @@ final class Raft {
    * <p>A leader determines the index itself. Members that a recovery gave up may have other entries
    * with the same terms.
    */
-  private void learnCommit(int fromServerId, long lastLogTerm, long lastLogIndex, long commit) {
+  private void learnCommitFrom(int fromServerId, long lastLogTerm, long lastLogIndex, long commit) {
     if (leadership() == null
         && !roles.wasRemoved(fromServerId)
         && !state.membership().isNuRaftServer(fromServerId)) {
@@ -376,7 +377,8 @@ final class Raft {
     if (newTerm) {
       election.leaderResigned();
     }
-    learnCommit(fromServerId, request.lastLogTerm(), request.lastLogIndex(), request.commitIndex());
+    learnCommitFrom(
+        fromServerId, request.lastLogTerm(), request.lastLogIndex(), request.commitIndex());
     state.send(fromServerId, election.answer(fromServerId, request, newTerm));
   }
 
@@ -413,7 +415,8 @@ final class Raft {
   }
 
   private void handleTimeoutNow(int fromServerId, TimeoutNowRequest request) {
-    learnCommit(fromServerId, request.lastLogTerm(), request.lastLogIndex(), request.commitIndex());
+    learnCommitFrom(
+        fromServerId, request.lastLogTerm(), request.lastLogIndex(), request.commitIndex());
     if (transfers.acceptTimeoutNow(fromServerId, request)) {
       roles.campaign(true);
     }
