@@ -36,8 +36,9 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Two waits keep writes few. While a group is being made, how far it is gets written only when
  * that takes long. When a running group gets worse, that is written after a moment, for most of the
- * time it only changes its leader; and such writes are limited for all groups together, for a node
- * that fails changes a thousand of them.
+ * time it only changes its leader. Writes are also limited for all groups together, for one node or
+ * RaftCluster can change thousands of them. Only those that a new group waits for are exempt: its
+ * plan and its first {@code Ready}.
  */
 final class GroupStatusStep {
   private static final Duration AFTER_CONFLICT = Duration.ofMillis(200);
@@ -146,7 +147,7 @@ final class GroupStatusStep {
         before.withConditions(
             generation,
             Conditions.unrecognized(before.conditions(), fields, generation, Instant.now()));
-    return after.equals(before) ? Outcome.unchanged() : writeInTurn(group, after);
+    return after.equals(before) ? Outcome.unchanged() : write(group, after);
   }
 
   /**
@@ -176,7 +177,7 @@ final class GroupStatusStep {
       findings.add(Finding.no(UP_TO_DATE, Reason.BOOTSTRAPPING, nodes));
       findings.add(Finding.yes(RECONCILING, Reason.BOOTSTRAPPING, nodes));
     }
-    return write(
+    return writeAtOnce(
         group,
         new RaftGroupStatus(
             group.getMetadata().getGeneration(),
@@ -209,7 +210,7 @@ final class GroupStatusStep {
   Outcome writeFound(RaftGroup group, GroupPlan plan, String endpoint) {
     ClusterKey cluster = GroupPlan.cluster(group);
     RaftGroupStatus before = GroupPlan.status(group);
-    return write(
+    return writeAtOnce(
         group,
         new RaftGroupStatus(
             group.getMetadata().getGeneration(),
@@ -263,20 +264,7 @@ final class GroupStatusStep {
     if (differedNanos < patience.toNanos()) {
       return Outcome.later(patience.minusNanos(differedNanos));
     }
-    if (!firstReady) {
-      return writeInTurn(group, after);
-    }
-    stopWaiting(group);
-    return write(group, after);
-  }
-
-  /** Writes if the limit for all groups allows it; else the group is woken when it does. */
-  private Outcome writeInTurn(RaftGroup group, RaftGroupStatus status) {
-    if (!limiter.tryAcquire(GroupPlan.cluster(group), GroupPlan.name(group))) {
-      return Outcome.later(WaitQueue.RECHECK_AFTER);
-    }
-    stopWaiting(group);
-    return write(group, status);
+    return firstReady ? writeAtOnce(group, after) : write(group, after);
   }
 
   private static boolean isWorse(RaftGroupStatus before, GroupAssessment assessment) {
@@ -330,7 +318,15 @@ final class GroupStatusStep {
         Instant.now());
   }
 
+  /** Writes if the limit for all groups allows it; else the group is woken when it does. */
   private Outcome write(RaftGroup group, RaftGroupStatus status) {
+    return limiter.tryAcquire(GroupPlan.cluster(group), GroupPlan.name(group))
+        ? writeAtOnce(group, status)
+        : Outcome.later(WaitQueue.RECHECK_AFTER);
+  }
+
+  private Outcome writeAtOnce(RaftGroup group, RaftGroupStatus status) {
+    stopWaiting(group);
     Optional<RaftGroup> written = writer.write(group, status);
     return new Outcome(
         written, written.isPresent() ? Optional.empty() : Optional.of(AFTER_CONFLICT));

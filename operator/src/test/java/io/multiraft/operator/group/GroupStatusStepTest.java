@@ -10,6 +10,7 @@ import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.observe.ClusterKey;
+import io.multiraft.operator.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GroupStatusStepTest {
   /** The list may be from an earlier group of the manifest, whose members had the same ids. */
@@ -46,10 +48,7 @@ class GroupStatusStepTest {
   @Test
   void groupsOverTheLimitAreWokenInOrder() throws Exception {
     List<String> woken = new ArrayList<>();
-    WriteLimiter limiter = new WriteLimiter(group -> woken.add(group.name()), () -> 0);
-    for (int i = 0; i < WriteLimiter.MAX_PER_SECOND; i++) {
-      limiter.tryAcquire(new ClusterKey("default", "demo"), new GroupName("default", "other"));
-    }
+    WriteLimiter limiter = exhaustedLimiter(woken);
     GroupAssessment assessment =
         GroupAssessment.of(List.of(), List.of(), true, new GroupAssessment.Wanted(3, 0));
     GroupPlan plan = new GroupPlan(7, List.of());
@@ -70,20 +69,49 @@ class GroupStatusStepTest {
     assertThat(woken).hasSize(59).doesNotHaveDuplicates();
   }
 
-  /** One field of a RaftCluster changes the status of all its groups. */
-  @Test
-  void unrecognizedValuesAreReportedWithinTheLimit() throws Exception {
+  /** One change of a RaftCluster changes the status of all its groups. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void groupsAreBlockedWithinTheLimit(boolean byUnrecognizedValue) throws Exception {
     List<String> woken = new ArrayList<>();
     WriteLimiter limiter = new WriteLimiter(group -> woken.add(group.name()), () -> 0);
     try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(group(0)))) {
       GroupStatusStep step = new GroupStatusStep(api.client(), Duration.ZERO, limiter);
       for (int i = 0; i < WriteLimiter.MAX_PER_SECOND + 2; i++) {
-        step.writeUnrecognized(group(i), List.of("spec.tls.mode of RaftCluster default/demo"));
+        if (byUnrecognizedValue) {
+          step.writeUnrecognized(group(i), List.of("spec.tls.mode of RaftCluster default/demo"));
+        } else {
+          step.writeBlocked(group(i), Reason.CLUSTER_DELETING, "demo is being deleted", true);
+        }
       }
       assertThat(api.asked()).hasSize(WriteLimiter.MAX_PER_SECOND);
     }
     limiter.wakeWaiting();
     assertThat(woken).containsExactly("g50", "g51");
+  }
+
+  @Test
+  void planIsWrittenOverTheLimitAndEndsTheWait() throws Exception {
+    List<String> woken = new ArrayList<>();
+    WriteLimiter limiter = exhaustedLimiter(woken);
+    try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(group(0)))) {
+      GroupStatusStep step = new GroupStatusStep(api.client(), Duration.ZERO, limiter);
+      step.writeBlocked(group(0), Reason.CLUSTER_NOT_FOUND, "demo does not exist", true);
+      assertThat(api.asked()).isEmpty();
+
+      assertThat(step.writePlan(group(0), new GroupPlan(7, List.of()), null, "a:2379").written())
+          .isPresent();
+    }
+    limiter.wakeWaiting();
+    assertThat(woken).isEmpty();
+  }
+
+  private static WriteLimiter exhaustedLimiter(List<String> woken) {
+    WriteLimiter limiter = new WriteLimiter(group -> woken.add(group.name()), () -> 0);
+    for (int i = 0; i < WriteLimiter.MAX_PER_SECOND; i++) {
+      limiter.tryAcquire(new ClusterKey("default", "demo"), new GroupName("default", "other"));
+    }
+    return limiter;
   }
 
   private static RaftGroup group(int number) {
