@@ -249,6 +249,13 @@ final class Cluster implements AutoCloseable {
     return false;
   }
 
+  /** Rests, and returns the CPU time that the servers' compilers took meanwhile. */
+  long compilerNanosAtRest() throws IOException, InterruptedException {
+    long before = compilerNanos(servers.stats());
+    rest();
+    return Math.max(0, compilerNanos(servers.stats()) - before);
+  }
+
   private String command(String line) throws IOException, InterruptedException {
     return load.command(line, LIMIT_SECONDS, servers::obstacle);
   }

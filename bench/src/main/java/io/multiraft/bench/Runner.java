@@ -162,6 +162,9 @@ final class Runner {
           warmUp.add(cluster.run(sheet, plan.millis()));
         }
       }
+      if (setup.system().runsNodeProgram() && System.nanoTime() < end) {
+        warmUp.addPause(cluster.compilerNanosAtRest());
+      }
       warm = warmUp.isDone();
       if (turns < WARM_UP_PAUSES) {
         Thread.sleep(PAUSE_MILLIS);

@@ -20,6 +20,11 @@ final class WarmUp {
     compilerMicros += requests * round.compilerCpuMicros();
   }
 
+  /** A compiler that gives way to the load does its work afterwards. */
+  void addPause(long compilerNanos) {
+    compilerMicros += compilerNanos / 1e3;
+  }
+
   /** Judges the rounds since the last judgement, if they are long enough. */
   boolean isDone() {
     if (nanos < WINDOW_NANOS) {

@@ -29,6 +29,14 @@ class WarmUpTest {
   }
 
   @Test
+  void compilingInPausesCounts() {
+    isDoneAfterEach(4, 1_000, 40);
+    warmUp.addPause(11_000_000);
+    assertThat(isDoneAfterEach(6, 1_000, 40))
+        .containsExactly(false, false, false, false, false, true);
+  }
+
+  @Test
   void roundsCountByTheirCpuTime() {
     isDoneAfterEach(1, 100_000, 4);
     assertThat(isDoneAfterEach(4, 100, 500)).containsOnly(false);
