@@ -22,7 +22,8 @@ final class CommandsPage {
           "--snapshot-distance-bytes",
           "--max-log-bytes",
           "--lease-reads",
-          "--event-loops");
+          "--event-loops",
+          "--compiler-nice");
 
   /** Help texts end with the environment variable that does the same. */
   private static final Pattern VARIABLE = Pattern.compile("(.*?) [\\[(]([A-Z0-9_]+)[\\])]\\.?");

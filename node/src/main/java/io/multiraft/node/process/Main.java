@@ -104,14 +104,14 @@ public final class Main implements Callable<Integer> {
   public static RunningNode start(List<String> options) throws IOException {
     Main main = new Main();
     new CommandLine(main.spec).parseArgs(options.toArray(String[]::new));
-    return main.start();
+    return main.start(false);
   }
 
   @Override
   public Integer call() throws Exception {
     RunningNode running;
     try {
-      running = start();
+      running = start(true);
     } catch (IOException | LogDamagedException | NodeIdentityException e) {
       Logger log = LoggerFactory.getLogger(Main.class);
       log.error("Cannot start: {}", NodeProcess.describe(e));
@@ -124,18 +124,24 @@ public final class Main implements Callable<Integer> {
     return NodeProcess.runUntilShutdown(running.stop());
   }
 
-  private RunningNode start() throws IOException {
+  /** Only a node that owns its process slows the compiler: a training needs it at work. */
+  private RunningNode start(boolean ownsProcess) throws IOException {
     NodeConfig config;
     EtcdServerConfig etcd;
     NodeAddresses others;
     MeasuredGroups measured;
+    int compilerNice;
     try {
       config = options.config();
       etcd = options.etcd(config);
       others = options.nodes(config);
       measured = options.measuredGroups();
+      compilerNice = options.compilerNice();
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage());
+    }
+    if (ownsProcess) {
+      CompilerPriority.lowerBy(compilerNice);
     }
     ServerServices services = new ServerServices(measured);
     Telemetry.startIfConfigured();

@@ -39,6 +39,7 @@ final class NodeOptions {
   private final CompactionOptions compaction;
   private final Value<Boolean> leaseReads;
   private final Value<Integer> eventLoops;
+  private final Value<Integer> compilerNice;
   private final Value<Boolean> groupPorts;
   private final Value<Boolean> endWithStdin;
 
@@ -152,6 +153,13 @@ final class NodeOptions {
             Integer.class,
             "Threads that serve connections and groups; default one less than the"
                 + " processors, from 1 to 8.");
+    compilerNice =
+        options.withDefault(
+            "--compiler-nice",
+            "N",
+            10,
+            "How far Java's optimizing compiler gives way when processors are short: added to"
+                + " its nice value, from 0 to 19; default 10. Linux only.");
     groupPorts =
         options.hiddenFlag(
             "--group-ports", "For 'dev': a port for each group, beside the node's own.");
@@ -246,6 +254,15 @@ final class NodeOptions {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("--group-metrics: " + e.getMessage(), e);
     }
+  }
+
+  int compilerNice() {
+    int nice = compilerNice.get();
+    if (nice < 0 || nice > CompilerPriority.MAX_NICE) {
+      throw new IllegalArgumentException(
+          "--compiler-nice must be from 0 to " + CompilerPriority.MAX_NICE + ", not " + nice);
+    }
+    return nice;
   }
 
   boolean groupPorts() {

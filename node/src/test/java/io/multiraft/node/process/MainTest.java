@@ -49,6 +49,8 @@ class MainTest {
     "--advertise=:2379, the host is missing",
     "--default-group=Team A, <group>.<namespace>",
     "--event-loops=0, at least one event loop",
+    "--compiler-nice=-1, from 0 to 19",
+    "--compiler-nice=20, from 0 to 19",
     "--max-log-bytes=4, at least 67108864 bytes",
     "--group-metrics=Team A, <group>.<namespace>",
   })
