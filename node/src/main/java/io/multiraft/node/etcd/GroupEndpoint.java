@@ -86,17 +86,27 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
     return status.serverId() <= status.highestServerId(); // else it is about to join
   }
 
-  /** Whether this is a new member that has not received the group's data yet. */
-  boolean awaitsData() {
-    if (server.outline().caughtUp() || server.status().commitIndex() > 0) {
+  /**
+   * Whether this member is new or has restarted, and reads would wait: for its store to be
+   * restored, or then for what other members have answered in its place.
+   */
+  boolean isLoading() {
+    GroupStatus status = server.outline();
+    if (status.caughtUp()) {
       return false;
     }
     try {
-      restoredStore();
-      return false; // a founding member
+      return restoredStore().lagsBehindOthers()
+          && status.role() != Role.LEADER
+          && status.leaderServerId().isPresent();
     } catch (RaftException e) {
       return true;
     }
+  }
+
+  /** Whether it has something to load. A new member must first receive the group's data. */
+  boolean hasData() {
+    return server.status().commitIndex() > 0;
   }
 
   /** Returns {@code <group>.<namespace>}. */

@@ -96,15 +96,23 @@ public final class GroupRouter implements ServerInterceptor {
       GroupEndpoint group;
       try {
         group = selectGroup(own, metadata, authority);
-        checkHasData(group, call.getMethodDescriptor());
       } catch (GroupNotHereException e) {
-        if (forwardedFor.isPresent()
-            || !forwarder.knowsOtherNodes()
-            || call.getMethodDescriptor().getType() == MethodDescriptor.MethodType.UNKNOWN) {
+        if (forwardedFor.isPresent() || !canForward(call.getMethodDescriptor())) {
           throw e;
         }
         connection.get(ConnectionRegistry.GO_AWAY).groupMoved(e.group());
         return forwarder.forward(call, headers, own, e.group(), e.getStatus());
+      }
+      if (leavesToOthers(group, call.getMethodDescriptor())) {
+        if (forwardedFor.isEmpty()) {
+          String id = Integer.toUnsignedString(group.server().groupId());
+          return forwarder.forward(
+              new RevisionNotingCall<>(call, group.store()), headers, own, id, GrpcStatus.STOPPED);
+        } else if (!group.hasData()) {
+          return refuse(call, GrpcStatus.STOPPED, ForwardHeaders.NOT_HERE);
+        } else if (headers.containsKey(ForwardHeaders.SEARCH)) {
+          return refuse(call, GrpcStatus.STOPPED, ForwardHeaders.LOADING);
+        }
       }
       connection
           .get(ConnectionRegistry.GO_AWAY)
@@ -135,18 +143,25 @@ public final class GroupRouter implements ServerInterceptor {
                   caller);
       return Contexts.interceptCall(context, call, headers, next);
     } catch (StatusException e) {
-      Metadata trailers = new Metadata();
-      if (forwardedFor.isPresent()) {
-        if (e instanceof GroupNotHereException) {
-          trailers.put(ForwardHeaders.NOT_HERE, "1");
-        }
-      } else if (GrpcStatus.STOPPED.equals(e.getStatus())) {
+      if (forwardedFor.isPresent() && e instanceof GroupNotHereException) {
+        return refuse(call, e.getStatus(), ForwardHeaders.NOT_HERE);
+      }
+      if (forwardedFor.isEmpty() && GrpcStatus.STOPPED.equals(e.getStatus())) {
         // before the response, so that the client retries on another connection
         connection.get(ConnectionRegistry.GO_AWAY).send();
       }
-      call.close(e.getStatus(), trailers);
+      call.close(e.getStatus(), new Metadata());
       return new ServerCall.Listener<>() {};
     }
+  }
+
+  /** Ends the call of another node, with a trailer that says why. */
+  private static <Q> ServerCall.Listener<Q> refuse(
+      ServerCall<Q, ?> call, Status status, Metadata.Key<String> reason) {
+    Metadata trailers = new Metadata();
+    trailers.put(reason, "1");
+    call.close(status, trailers);
+    return new ServerCall.Listener<>() {};
   }
 
   /**
@@ -229,12 +244,16 @@ public final class GroupRouter implements ServerInterceptor {
     return group;
   }
 
-  /** Leaves calls to other members while a new one receives the data, which may take minutes. */
-  private void checkHasData(GroupEndpoint group, MethodDescriptor<?, ?> method)
-      throws GroupNotHereException {
-    if (forwarder.knowsOtherNodes() && group.awaitsData() && !isAboutMember(method)) {
-      throw new GroupNotHereException(GrpcStatus.STOPPED, group.qualifiedName());
-    }
+  private boolean canForward(MethodDescriptor<?, ?> method) {
+    return forwarder.knowsOtherNodes() && method.getType() != MethodDescriptor.MethodType.UNKNOWN;
+  }
+
+  /** Receiving or loading a group's data may take minutes, and other members can answer now. */
+  private boolean leavesToOthers(GroupEndpoint group, MethodDescriptor<?, ?> method) {
+    return group.isLoading()
+        && canForward(method)
+        && !isAboutMember(method)
+        && !(group.hasData() && group.server().outline().members().size() == 1);
   }
 
   /** {@link MemberReleases} asks each member with AuthStatus. */

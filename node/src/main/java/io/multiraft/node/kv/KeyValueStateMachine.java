@@ -64,6 +64,9 @@ public final class KeyValueStateMachine
   /** The newest revision that a client has seen, applied here or not. Not replicated. */
   private final AtomicLong revisionSeenByClients = new AtomicLong();
 
+  /** The newest of those that another member has sent in place of this one. */
+  private final AtomicLong revisionFromOthers = new AtomicLong();
+
   /** Replaced by {@link #restore}, so a read must take it only once. */
   private volatile RevisionStore store = new RevisionStore().onUnpinned(sweeper::schedule);
 
@@ -104,6 +107,17 @@ public final class KeyValueStateMachine
     if (revision > revision()) {
       revisionSeenByClients.accumulateAndGet(revision, Math::max);
     }
+  }
+
+  /** Another member has answered a client of this node with this revision. Any thread. */
+  public void noteAnsweredByOthers(long revision) {
+    noteSeenByClient(revision);
+    revisionFromOthers.accumulateAndGet(revision, Math::max);
+  }
+
+  /** Whether such a revision is not applied here yet. Any thread. */
+  public boolean lagsBehindOthers() {
+    return revisionFromOthers.get() > revision();
   }
 
   /** The newest revision that clients have seen, applied here or not. Any thread. */

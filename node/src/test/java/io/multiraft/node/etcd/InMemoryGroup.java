@@ -27,7 +27,7 @@ public final class InMemoryGroup implements RaftServer {
   private final int groupId;
   private final String name;
   private final String uid;
-  private long lastIndex;
+  volatile long lastIndex;
 
   /** This member's state: {@link #store} or an older copy. */
   private volatile KeyValueStateMachine applied;
@@ -127,8 +127,9 @@ public final class InMemoryGroup implements RaftServer {
   }
 
   private byte[] apply(byte[] command) {
-    lastIndex++;
-    return store.apply(List.of(new CommittedEntry(lastIndex, term, command))).get(0);
+    long index = lastIndex + 1;
+    lastIndex = index;
+    return store.apply(List.of(new CommittedEntry(index, term, command))).get(0);
   }
 
   /** Applies the commands that were appended while {@link #stalled}, in order. */

@@ -267,6 +267,13 @@ final class GroupLocator implements AutoCloseable {
     private int pendingCount;
     private int unreachableCount;
     private Status refusal;
+
+    /** A node whose member still loads its data. Used if no other has one. */
+    private InetSocketAddress loading;
+
+    /** Whether the search has ended without a member that can answer now. */
+    private volatile boolean failed;
+
     private volatile long finishedNanos;
 
     Search(String group, Optional<Location> fallback) {
@@ -280,7 +287,6 @@ final class GroupLocator implements AutoCloseable {
 
     /** Whether the search must be repeated. */
     boolean isExpired() {
-      boolean failed = location.isDone() && !(location.join() instanceof Location.Node);
       return isSuspect || (failed && System.nanoTime() - finishedNanos > NOT_FOUND_CACHE_NANOS);
     }
 
@@ -296,11 +302,13 @@ final class GroupLocator implements AutoCloseable {
 
     /** Uses MemberList, which nodes of every release support. */
     private void ask(InetSocketAddress node) {
+      Metadata headers = CallForwarder.headers(ForwardHeaders.ANY_GROUP, group);
+      headers.put(ForwardHeaders.SEARCH, "1");
       probes.ask(
           node,
           ClusterGrpc.getMemberListMethod(),
           MemberListRequest.getDefaultInstance(),
-          CallForwarder.headers(ForwardHeaders.ANY_GROUP, group),
+          headers,
           (status, trailers) -> onAnswer(node, status, trailers));
     }
 
@@ -309,6 +317,8 @@ final class GroupLocator implements AutoCloseable {
       boolean hasAnswered = true;
       if (status.isOk()) {
         location.complete(new Location.Node(node));
+      } else if (trailers.containsKey(ForwardHeaders.LOADING)) {
+        loading = node;
       } else if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
         refusal = status; // closed to clients; another node may have a new group of this name
       } else {
@@ -332,21 +342,31 @@ final class GroupLocator implements AutoCloseable {
     }
 
     private void finish() {
-      finishedNanos = System.nanoTime();
+      if (location.isDone()) {
+        return;
+      }
       if (refusal != null) {
-        location.complete(new Location.Unavailable(refusal));
+        fail(new Location.Unavailable(refusal));
+      } else if (loading != null) {
+        fail(new Location.Node(loading));
       } else if (unreachableCount > 0 && fallback.isPresent()) {
         location.complete(fallback.get());
       } else if (unreachableCount > 0) {
         // not NOT_FOUND, even if that node is down: the group's only members may be there
-        location.complete(
+        fail(
             new Location.Unavailable(
                 Status.UNAVAILABLE.withDescription(
                     "etcdserver: this node has no member of the group, and not every other node"
                         + " answered")));
       } else {
-        location.complete(new Location.NotFound());
+        fail(new Location.NotFound());
       }
+    }
+
+    private void fail(Location meanwhile) {
+      finishedNanos = System.nanoTime();
+      failed = true;
+      location.complete(meanwhile);
     }
   }
 }

@@ -33,5 +33,13 @@ public final class ForwardHeaders {
   public static final Metadata.Key<String> NOT_HERE =
       Metadata.Key.of("multiraft-not-here", Metadata.ASCII_STRING_MARSHALLER);
 
+  /** Set on the call with which a node looks for a member of a group. */
+  public static final Metadata.Key<String> SEARCH =
+      Metadata.Key.of("multiraft-search", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** Trailer of a {@link #SEARCH}: there is a member, but calls would wait until it has loaded. */
+  public static final Metadata.Key<String> LOADING =
+      Metadata.Key.of("multiraft-loading", Metadata.ASCII_STRING_MARSHALLER);
+
   private ForwardHeaders() {}
 }
