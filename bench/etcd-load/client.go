@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
@@ -114,13 +115,26 @@ func awaitRead(named context.Context, server *clientv3.Client) error {
 	deadline := time.Now().Add(leaderTimeout)
 	for {
 		limited, cancel := context.WithTimeout(named, attemptTimeout)
-		_, err := server.Get(limited, anyKey)
+		err := readOwnData(limited, server)
 		cancel()
 		if err == nil || time.Now().After(deadline) {
 			return err
 		}
 		time.Sleep(pollInterval)
 	}
+}
+
+// readOwnData fails if a server with a member has passed the read on to another.
+func readOwnData(ctx context.Context, server *clientv3.Client) error {
+	read, err := server.Get(ctx, anyKey)
+	if err != nil || len(server.Endpoints()) > 1 {
+		return err
+	}
+	own, err := clientv3.RetryMaintenanceClient(server, server.ActiveConnection()).Status(ctx, &etcdserverpb.StatusRequest{})
+	if err == nil && own.Header.MemberId != read.Header.MemberId {
+		return errors.New("it still forwards reads")
+	}
+	return err
 }
 
 func (c *client) put(group int, key, value string) error {

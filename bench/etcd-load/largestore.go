@@ -141,14 +141,19 @@ func (s *largeStore) put(ctx context.Context, first, end int) error {
 }
 
 // startWrites puts 4,000 of the keys a second until stopWrites.
+// startWrites reads after each write: a server that loads its data can pass writes on, but reads need the data.
 func (s *largeStore) startWrites() {
 	s.steady = startSteadyLoad(steadyInterval, steadyWriters, func() error {
 		first := rand.N(storeKeys - keysPerTxn)
-		return s.put(s.client.groups[0], first, first+keysPerTxn)
+		if err := s.put(s.client.groups[0], first, first+keysPerTxn); err != nil {
+			return err
+		}
+		_, _, err := s.client.get(0, storeKey(first))
+		return err
 	})
 }
 
-// stopWrites returns the nanoseconds of the longest write, and how many failed.
+// stopWrites returns the nanoseconds of the longest write with its read, and how many failed.
 func (s *largeStore) stopWrites() (string, error) {
 	if s.steady == nil {
 		return "", errors.New("no writes were started")

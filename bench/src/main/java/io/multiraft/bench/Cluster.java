@@ -174,7 +174,7 @@ final class Cluster implements AutoCloseable {
 
   /**
    * Restarts a server under steady writes. The step lasts from its start until it answers a
-   * linearizable read.
+   * linearizable read from its own data.
    */
   Finding.Step restart(int id) throws IOException, InterruptedException {
     command("start-writes");

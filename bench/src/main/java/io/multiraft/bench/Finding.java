@@ -84,7 +84,7 @@ sealed interface Finding {
    * One step of the work with a large store.
    *
    * @param longestPutNanos of another client, which put a key again and again meanwhile, until its
-   *     watch had the event
+   *     watch had the event or, in a rollout, it had read the key
    * @param failedPuts of that client
    * @param residentBytes of the largest server afterwards
    */

@@ -209,7 +209,7 @@ final class Report {
     }
     List<String> header = new ArrayList<>(List.of("a large store"));
     systems.forEach(
-        system -> header.addAll(List.of(system.title() + ", s", "longest put, s", "memory, MiB")));
+        system -> header.addAll(List.of(system.title() + ", s", "longest wait, s", "memory, MiB")));
     header(1, header);
     for (String title : all.stream().map(Finding.Step::title).distinct().toList()) {
       List<String> cells = new ArrayList<>(List.of(title));

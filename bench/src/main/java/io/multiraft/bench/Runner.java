@@ -244,7 +244,7 @@ final class Runner {
   private void record(Finding.Step step) throws IOException {
     results.add(step);
     say(
-        "%s, %s: %d ms, longest put %d ms",
+        "%s, %s: %d ms, longest wait %d ms",
         step.system().title(),
         step.title(),
         step.nanos() / 1_000_000,

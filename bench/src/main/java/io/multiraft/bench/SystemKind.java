@@ -88,9 +88,7 @@ enum SystemKind {
                   "--node-id=" + id,
                   "--listen=" + addresses.get(id - 1),
                   "--token-file=" + data.resolveSibling(MultiraftAdmin.TOKEN_FILE)));
-      if (id > Servers.MEMBERS) {
-        command.add("--nodes=" + String.join(",", endpoints.members()));
-      }
+      command.add("--nodes=" + String.join(",", endpoints.members()));
       command.addAll(tls.map(Tls::nodeOptions).orElse(List.of("--plaintext-peers")));
       return command;
     }
