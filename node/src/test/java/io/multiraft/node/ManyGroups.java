@@ -33,7 +33,6 @@ public final class ManyGroups {
   private static final int NODES = 3;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int OUTSTANDING = 256;
-  private static final long CLOCK_TICKS_PER_SECOND = 100;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final int groups;
@@ -145,14 +144,14 @@ public final class ManyGroups {
 
   private void measureIdle() throws Exception {
     Thread.sleep(TimeUnit.SECONDS.toMillis(2));
-    long[] before = IntStream.range(0, NODES).mapToLong(this::cpuTicks).toArray();
+    long[] before = IntStream.range(0, NODES).mapToLong(this::cpuNanos).toArray();
     long bytes = loopbackBytes();
     long start = System.nanoTime();
     Thread.sleep(TimeUnit.SECONDS.toMillis(idleSeconds));
     double seconds = secondsSince(start);
     long wire = loopbackBytes() - bytes;
     for (int node = 0; node < NODES; node++) {
-      double share = (cpuTicks(node) - before[node]) / (double) CLOCK_TICKS_PER_SECOND / seconds;
+      double share = (cpuNanos(node) - before[node]) / 1e9 / seconds;
       report("idle: processor of node " + (node + 1), "%.2f %% of a core", 100 * share);
     }
     report("idle: bytes on the wire, all nodes", "%.0f bytes/s", wire / seconds);
@@ -161,19 +160,13 @@ public final class ManyGroups {
   private double cpuSeconds() {
     return IntStream.range(0, NODES)
             .filter(node -> cluster.process(node).isAlive())
-            .mapToLong(this::cpuTicks)
+            .mapToLong(this::cpuNanos)
             .sum()
-        / (double) CLOCK_TICKS_PER_SECOND;
+        / 1e9;
   }
 
-  private long cpuTicks(int node) {
-    try {
-      String stat = Files.readString(Path.of("/proc/" + cluster.process(node).pid() + "/stat"));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-      return Long.parseLong(fields[11]) + Long.parseLong(fields[12]);
-    } catch (IOException e) {
-      throw new java.io.UncheckedIOException(e);
-    }
+  private long cpuNanos(int node) {
+    return cluster.process(node).info().totalCpuDuration().orElseThrow().toNanos();
   }
 
   /** Includes TCP and IP headers. */

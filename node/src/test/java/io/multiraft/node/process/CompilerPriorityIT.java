@@ -36,16 +36,13 @@ class CompilerPriorityIT {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "0, --lease-reads, 10",
-    "1, --compiler-nice=3, 4",
-    "1, --compiler-nice=19, 20",
-    "0, --compiler-nice=0, 0"
-  })
-  void onlyTheOptimizingCompilerGivesWay(int ofProcess, String option, int ofCompiler)
+  @CsvSource({"0, , 10", "1, 3, 4", "1, 19, 19", "0, 0, 0"})
+  void onlyTheOptimizingCompilerGivesWay(int ofProcess, Integer option, int ofCompiler)
       throws Exception {
     int inherited = nice(Path.of("/proc/thread-self"));
-    start(List.of("nice", "-n", String.valueOf(ofProcess)), option);
+    start(
+        List.of("nice", "-n", String.valueOf(ofProcess)),
+        option == null ? List.of() : List.of("--compiler-nice=" + option));
 
     await()
         .atMost(PATIENCE)
@@ -62,20 +59,32 @@ class CompilerPriorityIT {
 
   @Test
   void nodeRunsWithoutRenice() throws Exception {
-    start(List.of("env", "PATH=" + directory), "--lease-reads");
+    start(List.of("env", "PATH=" + directory), List.of());
 
-    await()
-        .atMost(PATIENCE)
-        .untilAsserted(
-            () -> assertThat(log()).contains("keeps its priority", "renice", "Listening on"));
+    awaitLog("keeps its priority", "renice", "Listening on");
   }
 
-  private void start(List<String> prefix, String option) throws IOException {
+  @Test
+  void nodeSaysWhyReniceFailed() throws Exception {
+    Path renice = directory.resolve("renice");
+    Files.writeString(renice, "#!/bin/sh\necho not permitted >&2\nexit 1\n");
+    assertThat(renice.toFile().setExecutable(true)).isTrue();
+    start(List.of("env", "PATH=" + directory), List.of());
+
+    awaitLog("keeps its priority: not permitted", "Listening on");
+  }
+
+  private void awaitLog(String... parts) {
+    await().atMost(PATIENCE).untilAsserted(() -> assertThat(log()).contains(parts));
+  }
+
+  private void start(List<String> prefix, List<String> options) throws IOException {
     List<String> command = new ArrayList<>(prefix);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:CICompilerCount=2"); // one thread for each compiler, on any machine
     command.add("-Dmultiraft.logging=src/main/jib/usr/lib/multiraft/logback.xml");
-    command.addAll(List.of("-cp", NodeCommand.CLASS_PATH, Main.class.getName(), option));
+    command.addAll(List.of("-cp", NodeCommand.CLASS_PATH, Main.class.getName()));
+    command.addAll(options);
     command.add("--data=" + directory.resolve("data"));
     command.addAll(List.of("--node-id=1", "--listen=127.0.0.1:" + FreePorts.next()));
     node =

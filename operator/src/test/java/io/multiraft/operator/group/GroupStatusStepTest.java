@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.multiraft.crds.RaftGroup;
+import io.multiraft.crds.RaftGroupStatus;
 import io.multiraft.operator.fake.FakeApiServer;
 import io.multiraft.operator.group.model.GroupAssessment;
 import io.multiraft.operator.group.model.GroupName;
 import io.multiraft.operator.group.model.GroupPlan;
 import io.multiraft.operator.group.model.WaitQueue;
 import io.multiraft.operator.observe.ClusterKey;
+import io.multiraft.operator.status.ConditionType;
+import io.multiraft.operator.status.Finding;
 import io.multiraft.operator.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,6 +107,23 @@ class GroupStatusStepTest {
     }
     limiter.wakeWaiting();
     assertThat(woken).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "'members: [{node: demo-0, serverId: 1}]', false"})
+  void onlyTheFirstReadyIsWrittenOverTheLimit(String status, boolean isWritten) throws Exception {
+    RaftGroup group = group(0);
+    group.setStatus(Serialization.unmarshal("groupId: 7\n" + status, RaftGroupStatus.class));
+    List<Finding> findings = List.of(Finding.yes(ConditionType.READY, Reason.NO_PROBLEMS));
+    GroupAssessment ready =
+        new GroupAssessment(Optional.empty(), 3, 3, List.of(), null, true, false, findings);
+    try (FakeApiServer api = new FakeApiServer((method, body) -> Serialization.asJson(group))) {
+      new GroupStatusStep(api.client(), Duration.ZERO, exhaustedLimiter(new ArrayList<>()))
+          .writeAssessment(
+              group, new GroupPlan(7, List.of()), ready, "a:2379", Optional.empty(), List.of());
+
+      assertThat(api.asked()).hasSize(isWritten ? 1 : 0);
+    }
   }
 
   private static WriteLimiter exhaustedLimiter(List<String> woken) {
