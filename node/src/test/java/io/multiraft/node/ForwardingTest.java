@@ -12,6 +12,7 @@ import io.etcd.jetcd.api.LeaseKeepAliveRequest;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.etcd.jetcd.api.lock.LockGrpc;
@@ -26,6 +27,8 @@ import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.multiraft.node.etcd.WatchClient;
+import io.multiraft.node.log.file.FileLayer;
+import io.multiraft.node.log.file.NioFileLayer;
 import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.port.tls.TlsConfig;
 import io.multiraft.node.raft.MembershipChange;
@@ -33,11 +36,15 @@ import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.pkitesting.X509Bundle;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -64,14 +71,14 @@ class ForwardingTest {
 
   @Parameter Security security;
   @TempDir Path directory;
+  private TlsConfig.Provider provider;
   private TlsCluster cluster;
   private final List<ManagedChannel> channels = new ArrayList<>();
 
   @BeforeEach
   void start() throws Exception {
     assumeTrue(security != Security.OPENSSL || OpenSsl.isAvailable(), "BoringSSL is not here");
-    TlsConfig.Provider provider =
-        security == Security.PLAIN ? null : TlsConfig.Provider.valueOf(security.name());
+    provider = security == Security.PLAIN ? null : TlsConfig.Provider.valueOf(security.name());
     cluster =
         new TlsCluster(
             directory,
@@ -186,6 +193,59 @@ class ForwardingTest {
   }
 
   @Test
+  void restartedNodeForwardsUntilItsMemberHasLoaded() throws Exception {
+    putUntilDone(connect(), "k", "before");
+    RaftServer member = cluster.node(2).groups().byId(1).orElseThrow();
+    member.readBarrier().get(60, TimeUnit.SECONDS);
+    member.snapshot().get(60, TimeUnit.SECONDS);
+    cluster.stop(2);
+    CountDownLatch mayRestore = new CountDownLatch(1);
+    cluster.start(2, provider, restoringAfter(mayRestore));
+    ManagedChannel channel = connect(2, "group/default/team-a");
+    KVGrpc.KVBlockingStub kv = teamA(KVGrpc.newBlockingStub(channel));
+    RangeRequest get = RangeRequest.newBuilder().setKey(bytes("k")).setSerializable(true).build();
+    WatchClient watch;
+    try {
+      Awaitility.await("another member is found") // the search may time out on a busy machine
+          .atMost(60, TimeUnit.SECONDS)
+          .ignoreExceptionsMatching(ForwardingTest::isUnavailable)
+          .untilAsserted(() -> assertThat(kv.range(get).getHeader().getMemberId()).isIn(3L, 4L));
+      putUntilDone(channel, "k", "meanwhile");
+      watch = watch(channel, "k");
+      assertThat(watch.next().getCreated()).isTrue();
+    } finally {
+      mayRestore.countDown();
+    }
+
+    RangeResponse own =
+        Awaitility.await("its own member answers")
+            .atMost(60, TimeUnit.SECONDS)
+            .until(() -> kv.range(get), read -> read.getHeader().getMemberId() == 2);
+    assertThat(own.getKvs(0).getValue()).isEqualTo(bytes("meanwhile"));
+    kv.put(put("k", "after"));
+    assertThat(watch.next().getEvents(0).getKv().getValue()).isEqualTo(bytes("after"));
+  }
+
+  /** Holds up the threads that restore snapshots. */
+  private static FileLayer restoringAfter(CountDownLatch release) {
+    FileLayer real = new NioFileLayer();
+    InvocationHandler held =
+        (proxy, method, arguments) -> {
+          if (Thread.currentThread().getName().startsWith("restore-")) {
+            release.await();
+          }
+          try {
+            return method.invoke(real, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return (FileLayer)
+        Proxy.newProxyInstance(
+            FileLayer.class.getClassLoader(), new Class<?>[] {FileLayer.class}, held);
+  }
+
+  @Test
   void forwardsCallsToGroupAtLocalhost() {
     assumeTrue(security == Security.PLAIN, "the nodes' certificates lack this name");
     ManagedChannel channel =
@@ -290,8 +350,12 @@ class ForwardingTest {
   private void putUntilDone(ManagedChannel channel, String key, String value) {
     Awaitility.await("a put")
         .atMost(60, TimeUnit.SECONDS)
-        .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).startsWith("UNAVAILABLE: "))
+        .ignoreExceptionsMatching(ForwardingTest::isUnavailable)
         .until(() -> teamA(KVGrpc.newBlockingStub(channel)).put(put(key, value)), answer -> true);
+  }
+
+  private static boolean isUnavailable(Throwable failure) {
+    return String.valueOf(failure.getMessage()).startsWith("UNAVAILABLE: ");
   }
 
   private void removeMember(int id) {

@@ -8,6 +8,7 @@ import io.multiraft.node.etcd.EtcdServerConfig;
 import io.multiraft.node.etcd.forward.NodeAddresses;
 import io.multiraft.node.group.AddResult;
 import io.multiraft.node.group.GroupSpec;
+import io.multiraft.node.log.file.FileLayer;
 import io.multiraft.node.log.file.NioFileLayer;
 import io.multiraft.node.port.ForwardingTransport;
 import io.multiraft.node.port.NodeTransport;
@@ -117,6 +118,10 @@ final class TlsCluster implements AutoCloseable {
   }
 
   void start(int id, TlsConfig.Provider provider) throws IOException {
+    start(id, provider, new NioFileLayer());
+  }
+
+  void start(int id, TlsConfig.Provider provider, FileLayer files) throws IOException {
     if (provider != null) {
       secured.add(id);
     }
@@ -158,7 +163,7 @@ final class TlsCluster implements AutoCloseable {
             NodeServices.of(protocols),
             NodeThreads.named(),
             MultiraftNode::halt,
-            new NioFileLayer(),
+            files,
             sockets -> connected ? sockets : unreachable(sockets));
     meters.put(id, protocols.meters());
     nodes.put(id, node);
