@@ -52,7 +52,8 @@ record DirectRequest(
           new Known(ForwardHeaders.FORWARDED),
           new Known(ForwardHeaders.CERTIFICATE),
           new Known(ForwardHeaders.CLIENT),
-          new Known(ForwardHeaders.USER_ONLY));
+          new Known(ForwardHeaders.USER_ONLY),
+          new Known(ForwardHeaders.SEARCH));
 
   private static final AsciiString USER = AsciiString.cached(ForwardHeaders.CERTIFIED_USER.name());
 

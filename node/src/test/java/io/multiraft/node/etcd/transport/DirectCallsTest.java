@@ -346,7 +346,8 @@ class DirectCallsTest {
         }
       }
     }
-    names.remove(ForwardHeaders.NOT_HERE.name()); // a trailer
+    List<String> trailers = List.of(ForwardHeaders.NOT_HERE.name(), ForwardHeaders.LOADING.name());
+    names.removeAll(trailers);
     return names;
   }
 
