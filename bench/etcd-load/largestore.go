@@ -141,7 +141,7 @@ func (s *largeStore) put(ctx context.Context, first, end int) error {
 }
 
 // startWrites puts 4,000 of the keys a second until stopWrites.
-// startWrites reads after each write: a server that loads its data can pass writes on, but reads need the data.
+// It reads after each write: a server that loads its data can pass writes on, but reads need the data.
 func (s *largeStore) startWrites() {
 	s.steady = startSteadyLoad(steadyInterval, steadyWriters, func() error {
 		first := rand.N(storeKeys - keysPerTxn)
