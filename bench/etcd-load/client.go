@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
@@ -112,29 +111,24 @@ func (c *client) awaitLeaders() error {
 }
 
 func awaitRead(named context.Context, server *clientv3.Client) error {
+	return await(named, func(ctx context.Context) error {
+		_, err := server.Get(ctx, anyKey)
+		return err
+	})
+}
+
+// await repeats a request until it succeeds, or for as long as a leader may take.
+func await(named context.Context, request func(context.Context) error) error {
 	deadline := time.Now().Add(leaderTimeout)
 	for {
 		limited, cancel := context.WithTimeout(named, attemptTimeout)
-		err := readOwnData(limited, server)
+		err := request(limited)
 		cancel()
 		if err == nil || time.Now().After(deadline) {
 			return err
 		}
 		time.Sleep(pollInterval)
 	}
-}
-
-// readOwnData fails if a server with a member has passed the read on to another.
-func readOwnData(ctx context.Context, server *clientv3.Client) error {
-	read, err := server.Get(ctx, anyKey)
-	if err != nil || len(server.Endpoints()) > 1 {
-		return err
-	}
-	own, err := clientv3.RetryMaintenanceClient(server, server.ActiveConnection()).Status(ctx, &etcdserverpb.StatusRequest{})
-	if err == nil && own.Header.MemberId != read.Header.MemberId {
-		return errors.New("it still forwards reads")
-	}
-	return err
 }
 
 func (c *client) put(group int, key, value string) error {

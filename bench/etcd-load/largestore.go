@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"time"
@@ -32,8 +31,6 @@ const (
 	shortTTLSeconds = 2
 
 	expiryPollInterval = 500 * time.Millisecond
-	steadyInterval     = 25 * time.Millisecond
-	steadyWriters      = 64
 )
 
 // largeStore takes the first group from no keys to many and back. Each step needs those before it,
@@ -45,7 +42,6 @@ type largeStore struct {
 	filled    int64
 	leases    []clientv3.LeaseID
 	stepsDone int
-	steady    *steadyLoad
 }
 
 // nextStep returns the line of its result, or nothing if all steps are done.
@@ -92,7 +88,7 @@ func (s *largeStore) steps() []step {
 	compact := func(context.Context) error { return s.client.compact() }
 	return []step{
 		{"put 500,000 keys, 100 in a transaction", s.fill},
-		{"put nine tenths again", func(ctx context.Context) error { return s.put(ctx, storeKeys/10, storeKeys) }},
+		{"put nine tenths again", func(ctx context.Context) error { return s.client.putKeys(ctx, storeKeys/10, storeKeys) }},
 		{"resume 500 watches of the other tenth", s.resumeWatches},
 		{"compact", compact},
 		{"list 40 pages of 500 keys", s.listPages},
@@ -115,7 +111,7 @@ func storeKey(number int) string {
 }
 
 func (s *largeStore) fill(ctx context.Context) error {
-	if err := s.put(ctx, 0, storeKeys); err != nil {
+	if err := s.client.putKeys(ctx, 0, storeKeys); err != nil {
 		return err
 	}
 	response, err := s.client.all.Get(ctx, storePrefix, clientv3.WithPrefix(), clientv3.WithCountOnly())
@@ -126,41 +122,18 @@ func (s *largeStore) fill(ctx context.Context) error {
 	return expect("keys", response.Count, storeKeys)
 }
 
-// put writes the keys of a range. Those of a transaction are far apart.
-func (s *largeStore) put(ctx context.Context, first, end int) error {
+// putKeys writes the keys of a range. Those of a transaction are far apart.
+func (c *client) putKeys(ctx context.Context, first, end int) error {
 	value := strings.Repeat("v", valueBytes)
-	txns := (end - first) / keysPerTxn
+	txns := (end - first + keysPerTxn - 1) / keysPerTxn
 	return forEach(txns, txnsAtOnce, func(txn int) error {
 		var puts []clientv3.Op
 		for number := first + txn; number < end; number += txns {
 			puts = append(puts, clientv3.OpPut(storeKey(number), value))
 		}
-		_, err := s.client.all.Txn(ctx).Then(puts...).Commit()
+		_, err := c.all.Txn(ctx).Then(puts...).Commit()
 		return err
 	})
-}
-
-// startWrites puts 4,000 of the keys a second until stopWrites.
-// It reads after each write: a server that loads its data can pass writes on, but reads need the data.
-func (s *largeStore) startWrites() {
-	s.steady = startSteadyLoad(steadyInterval, steadyWriters, func() error {
-		first := rand.N(storeKeys - keysPerTxn)
-		if err := s.put(s.client.groups[0], first, first+keysPerTxn); err != nil {
-			return err
-		}
-		_, _, err := s.client.get(0, storeKey(first))
-		return err
-	})
-}
-
-// stopWrites returns the nanoseconds of the longest write with its read, and how many failed.
-func (s *largeStore) stopWrites() (string, error) {
-	if s.steady == nil {
-		return "", errors.New("no writes were started")
-	}
-	longest, failed := s.steady.stop()
-	s.steady = nil
-	return fmt.Sprintf("%d %d", longest, failed), nil
 }
 
 // resumeWatches ends when each watch has skipped the changes of all other keys.
@@ -231,7 +204,7 @@ func (s *largeStore) putWatched(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := forEach(putsPerWatch, 1, func(int) error { return s.put(ctx, 0, watchedKeys) }); err != nil {
+	if err := forEach(putsPerWatch, 1, func(int) error { return s.client.putKeys(ctx, 0, watchedKeys) }); err != nil {
 		return err
 	}
 	return forEach(watchedKeys, 1, func(number int) error { return awaitEvents(watches[number], putsPerWatch) })

@@ -5,7 +5,8 @@
 // It takes the commands of io.multiraft.bench.load.Load on its standard input, and answers alike.
 // In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
 // watches open. "step" does the next step with a large store; after the last, its answer is empty.
-// "fill" only puts its keys, which are put again steadily from "start-writes" to "stop-writes".
+// "fill" spreads its keys over the groups; they are put again steadily from "start-writes" to
+// "stop-writes". "own-data N" waits until server N answers for all groups without forwarding.
 // "values N" sets the bytes of a value for the next rounds, and "clients N" gives each of their first
 // N outstanding requests a client with its own connections.
 package main
@@ -62,9 +63,10 @@ func serve(args []string, files transport.TLSInfo) error {
 	}
 	load := newWorkload(client, groups)
 	large := &largeStore{client: client}
+	restarts := &rollout{client: client}
 	lines := bufio.NewScanner(input)
 	for lines.Scan() && lines.Text() != "quit" {
-		if answer, err := execute(client, load, large, lines.Text()); err != nil {
+		if answer, err := execute(client, load, large, restarts, lines.Text()); err != nil {
 			fmt.Println("error", strings.ReplaceAll(err.Error(), "\n", "; "))
 		} else {
 			fmt.Println("ok", answer)
@@ -73,7 +75,7 @@ func serve(args []string, files transport.TLSInfo) error {
 	return lines.Err()
 }
 
-func execute(client *client, load *workload, large *largeStore, line string) (string, error) {
+func execute(client *client, load *workload, large *largeStore, restarts *rollout, line string) (string, error) {
 	switch line {
 	case "ready":
 		return "", client.awaitLeaders()
@@ -82,12 +84,12 @@ func execute(client *client, load *workload, large *largeStore, line string) (st
 	case "step":
 		return large.nextStep()
 	case "fill":
-		return "", large.fill(client.groups[0])
+		return "", restarts.fill()
 	case "start-writes":
-		large.startWrites()
+		restarts.startWrites()
 		return "", nil
 	case "stop-writes":
-		return large.stopWrites()
+		return restarts.stopWrites()
 	case "verify":
 		return strconv.Itoa(len(load.allSlots())), load.verify()
 	}
@@ -98,6 +100,10 @@ func execute(client *client, load *workload, large *largeStore, line string) (st
 	if _, err := fmt.Sscanf(line, "clients %d", &clients); err == nil {
 		load.ownStores, err = client.separate(clients)
 		return "", err
+	}
+	var server int
+	if _, err := fmt.Sscanf(line, "own-data %d", &server); err == nil {
+		return "", restarts.awaitOwnData(server)
 	}
 	var watches int
 	if _, err := fmt.Sscanf(line, "watch %d", &watches); err == nil {

@@ -61,6 +61,12 @@ public final class BenchCommand implements Callable<Integer> {
   private List<String> coldLoad = List.of();
 
   @Option(
+      names = "--rollout-groups",
+      paramLabel = "N",
+      description = "How many groups share the keys of rollout. Default: 1.")
+  private Integer rolloutGroups;
+
+  @Option(
       names = "--systems",
       paramLabel = "NAME",
       split = ",",
@@ -161,7 +167,7 @@ public final class BenchCommand implements Callable<Integer> {
             sheets(),
             newServers(),
             only.contains(LARGE_STORE) ? starts() : 0,
-            only.contains(ROLLOUT) ? starts() : 0,
+            rollouts(),
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
             millis != null ? millis : 1_000,
@@ -255,6 +261,18 @@ public final class BenchCommand implements Callable<Integer> {
     names.addAll(List.of(COLD_START, LARGE_STORE, ROLLOUT));
     check("--only", only, names);
     return Sheet.chosen(only);
+  }
+
+  private Plan.Rollouts rollouts() {
+    boolean measured = only.contains(ROLLOUT);
+    if (!measured && rolloutGroups != null) {
+      throw new ParameterException(spec.commandLine(), "--rollout-groups needs rollout in --only");
+    }
+    if (rolloutGroups != null && rolloutGroups < 1) {
+      throw new ParameterException(
+          spec.commandLine(), "--rollout-groups %d: must be 1 or more".formatted(rolloutGroups));
+    }
+    return new Plan.Rollouts(measured ? starts() : 0, rolloutGroups != null ? rolloutGroups : 1);
   }
 
   private Plan.NewServers newServers() {

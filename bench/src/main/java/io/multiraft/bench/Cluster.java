@@ -167,14 +167,14 @@ final class Cluster implements AutoCloseable {
         : Optional.of(Finding.Step.parse(kind, line, largestServer().residentBytes()));
   }
 
-  /** Puts the keys of a large store. */
+  /** Puts the keys of a large store, which the groups share. */
   void fill() throws IOException, InterruptedException {
     load.command("fill", STEP_LIMIT_SECONDS, servers::obstacle);
   }
 
   /**
    * Restarts a server under steady writes. The step lasts from its start until it answers a
-   * linearizable read from its own data.
+   * linearizable read of each group from its own data.
    */
   Finding.Step restart(int id) throws IOException, InterruptedException {
     command("start-writes");
@@ -182,9 +182,10 @@ final class Cluster implements AutoCloseable {
     TimeUnit.SECONDS.sleep(DOWN_SECONDS);
     long start = System.nanoTime();
     servers.restart(id);
-    command("ready");
+    command("own-data " + id);
     long nanos = System.nanoTime() - start;
-    String line = "%d %s restart server %d".formatted(nanos, command("stop-writes"), id);
+    String title = "restart server " + id + (groups == 1 ? "" : ", " + groups + " groups");
+    String line = "%d %s %s".formatted(nanos, command("stop-writes"), title);
     return Finding.Step.parse(kind, line, largestServer().residentBytes());
   }
 

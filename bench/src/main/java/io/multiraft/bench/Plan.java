@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
  * What a run does.
  *
  * @param largeStores how often each system does the work with a large store
- * @param rollouts how often the servers of each system are restarted with a large store
  * @param rounds of each system and sheet
  * @param millis of a round
  * @param warmUpMillis at most, for one kind of request to a system with one group; unmeasured
@@ -20,7 +19,7 @@ record Plan(
     List<Sheet> sheets,
     NewServers newServers,
     int largeStores,
-    int rollouts,
+    Rollouts rollouts,
     List<SystemKind> systems,
     int rounds,
     int millis,
@@ -46,6 +45,14 @@ record Plan(
    * @param starts of each system, for each sheet; 0 for none
    */
   record NewServers(List<Sheet> sheets, int starts) {}
+
+  /**
+   * Restarts of all servers with a large store.
+   *
+   * @param count for each system; 0 for none
+   * @param groups that share the keys
+   */
+  record Rollouts(int count, int groups) {}
 
   /** New servers, their load, and for how long it lasts. */
   record Start(SystemKind system, Sheet sheet, int seconds) {}
@@ -118,7 +125,7 @@ record Plan(
 
   /** The systems whose servers are restarted, one after the other. */
   List<SystemKind> rolloutTurns() {
-    return allServerTurns(rollouts);
+    return allServerTurns(rollouts.count());
   }
 
   private List<SystemKind> allServerTurns(int count) {

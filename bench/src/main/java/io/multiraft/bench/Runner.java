@@ -232,7 +232,7 @@ final class Runner {
   }
 
   private void measureRollout(SystemKind kind) throws IOException, InterruptedException {
-    try (Cluster cluster = start(kind, 1)) {
+    try (Cluster cluster = start(kind, plan.rollouts().groups())) {
       cluster.fill();
       for (int id = 1; id <= Servers.MEMBERS; id++) {
         cluster.rest();

@@ -20,7 +20,9 @@ class BenchCommandTest {
     "--only=gets-1, none of --systems ratis does any of --only gets-1",
     "--tls, --tls with --systems ratis: choose from multiraft",
     "--cold-load=watches-64, --cold-load watches-64: choose from one-1",
-    "--cold-load=one-1 --only=one-1, --cold-load needs cold-start in --only"
+    "--cold-load=one-1 --only=one-1, --cold-load needs cold-start in --only",
+    "--rollout-groups=10, --rollout-groups needs rollout in --only",
+    "--rollout-groups=0 --only=rollout, --rollout-groups 0: must be 1 or more"
   })
   void refusesChoicesThatMeasureNothing(String options, String reason, @TempDir Path work) {
     StringWriter errors = new StringWriter();

@@ -95,7 +95,7 @@ class PlanTest {
         Sheet.ALL,
         new Plan.NewServers(Sheet.chosen(coldLoad), starts),
         starts,
-        starts,
+        new Plan.Rollouts(starts, 1),
         systems,
         1,
         1,

@@ -24,7 +24,7 @@ class RunnerTest {
             List.of(),
             new Plan.NewServers(Sheet.chosen(List.of("one-64")), 3),
             0,
-            0,
+            new Plan.Rollouts(0, 1),
             SYSTEMS,
             1,
             1,
