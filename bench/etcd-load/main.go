@@ -6,7 +6,7 @@
 // In addition, "compact" drops all but the last version of each key, and "watch N" keeps so many
 // watches open. "step" does the next step with a large store; after the last, its answer is empty.
 // "fill" spreads its keys over the groups; they are put again steadily from "start-writes" to
-// "stop-writes". "own-data N" waits until server N answers for all groups without forwarding.
+// "stop-writes". "own-data N" waits until server N answers without forwarding.
 // "values N" sets the bytes of a value for the next rounds, and "clients N" gives each of their first
 // N outstanding requests a client with its own connections.
 package main

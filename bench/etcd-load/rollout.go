@@ -17,6 +17,9 @@ const (
 
 	// Smaller than keysPerTxn, so that most groups are used during a restart.
 	keysPerWriteOfManyGroups = 10
+
+	// Spread evenly. Asking for each of thousands would take as long as the restart.
+	maxCheckedGroups = 100
 )
 
 // rollout is the load while servers restart. The groups share the keys of a large store.
@@ -71,14 +74,17 @@ func (r *rollout) stopWrites() (string, error) {
 	return fmt.Sprintf("%d %d", longest, failed), nil
 }
 
-// awaitOwnData returns once a server, counted from 1, answers for every group from its own data.
+// awaitOwnData returns once a server, counted from 1, answers from its own data.
 func (r *rollout) awaitOwnData(id int) error {
 	if id < 1 || id > len(r.client.each) {
 		return fmt.Errorf("there is no server %d", id)
 	}
 	server := r.client.each[id-1]
 	maintenance := clientv3.RetryMaintenanceClient(server, server.ActiveConnection())
-	return forEach(len(r.client.groups), groupsAtOnce, func(group int) error {
+	groups := len(r.client.groups)
+	checked := min(groups, maxCheckedGroups)
+	return forEach(checked, groupsAtOnce, func(number int) error {
+		group := (number+1)*groups/checked - 1
 		return await(r.client.groups[group], func(ctx context.Context) error {
 			return readOwnData(ctx, server, maintenance)
 		})

@@ -18,6 +18,7 @@ final class Cluster implements AutoCloseable {
   private static final int LIMIT_SECONDS = 90;
   private static final int STEP_LIMIT_SECONDS = 600;
   private static final int DOWN_SECONDS = 10;
+  private static final int BACK_SECONDS = 3;
   private static final int POLL_MILLIS = 20;
   private static final int REST_MILLIS = 250;
   private static final int MAX_REST_LOOKS = 20;
@@ -174,7 +175,7 @@ final class Cluster implements AutoCloseable {
 
   /**
    * Restarts a server under steady writes. The step lasts from its start until it answers a
-   * linearizable read of each group from its own data.
+   * linearizable read from its own data; the writes go on a little longer.
    */
   Finding.Step restart(int id) throws IOException, InterruptedException {
     command("start-writes");
@@ -184,6 +185,7 @@ final class Cluster implements AutoCloseable {
     servers.restart(id);
     command("own-data " + id);
     long nanos = System.nanoTime() - start;
+    TimeUnit.SECONDS.sleep(BACK_SECONDS);
     String title = "restart server " + id + (groups == 1 ? "" : ", " + groups + " groups");
     String line = "%d %s %s".formatted(nanos, command("stop-writes"), title);
     return Finding.Step.parse(kind, line, largestServer().residentBytes());
