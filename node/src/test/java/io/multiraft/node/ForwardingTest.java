@@ -195,12 +195,7 @@ class ForwardingTest {
   @Test
   void restartedNodeForwardsUntilItsMemberHasLoaded() throws Exception {
     putUntilDone(connect(), "k", "before");
-    RaftServer member = cluster.node(2).groups().byId(1).orElseThrow();
-    member.readBarrier().get(60, TimeUnit.SECONDS);
-    member.snapshot().get(60, TimeUnit.SECONDS);
-    cluster.stop(2);
-    CountDownLatch mayRestore = new CountDownLatch(1);
-    cluster.start(2, provider, restoringAfter(mayRestore));
+    CountDownLatch mayRestore = restartWithSnapshot(2, 1);
     ManagedChannel channel = connect(2, "group/default/team-a");
     KVGrpc.KVBlockingStub kv = teamA(KVGrpc.newBlockingStub(channel));
     RangeRequest get = RangeRequest.newBuilder().setKey(bytes("k")).setSerializable(true).build();
@@ -210,6 +205,7 @@ class ForwardingTest {
           .atMost(60, TimeUnit.SECONDS)
           .ignoreExceptionsMatching(ForwardingTest::isUnavailable)
           .untilAsserted(() -> assertThat(kv.range(get).getHeader().getMemberId()).isIn(3L, 4L));
+      assertThat(cluster.probes(2).isBehindOthers()).isTrue();
       putUntilDone(channel, "k", "meanwhile");
       watch = watch(channel, "k");
       assertThat(watch.next().getCreated()).isTrue();
@@ -224,6 +220,33 @@ class ForwardingTest {
     assertThat(own.getKvs(0).getValue()).isEqualTo(bytes("meanwhile"));
     kv.put(put("k", "after"));
     assertThat(watch.next().getEvents(0).getKv().getValue()).isEqualTo(bytes("after"));
+    Awaitility.await()
+        .atMost(60, TimeUnit.SECONDS)
+        .until(() -> !cluster.probes(2).isBehindOthers());
+  }
+
+  /** Clients could turn to nobody else. */
+  @Test
+  void nodeThatLoadsItsOwnGroupsIsNotBehindOthers() throws Exception {
+    assumeTrue(security == Security.PLAIN, "this does not depend on TLS");
+    cluster.addGroup(2, "alone", List.of(1));
+    CountDownLatch mayRestore = restartWithSnapshot(1, 2);
+    try {
+      assertThat(cluster.probes(1).isBehindOthers()).isFalse();
+    } finally {
+      mayRestore.countDown();
+    }
+  }
+
+  /** Returns a latch that lets the node restore the group's snapshot. */
+  private CountDownLatch restartWithSnapshot(int nodeId, int groupId) throws Exception {
+    RaftServer member = cluster.node(nodeId).groups().byId(groupId).orElseThrow();
+    member.readBarrier().get(60, TimeUnit.SECONDS);
+    member.snapshot().get(60, TimeUnit.SECONDS);
+    cluster.stop(nodeId);
+    CountDownLatch mayRestore = new CountDownLatch(1);
+    cluster.start(nodeId, provider, restoringAfter(mayRestore));
+    return mayRestore;
   }
 
   /** Holds up the threads that restore snapshots. */

@@ -22,7 +22,9 @@ import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.runtime.MultiraftNode;
 import io.multiraft.node.runtime.NodeServices;
 import io.multiraft.node.runtime.NodeThreads;
+import io.multiraft.node.runtime.PortProtocol;
 import io.multiraft.node.runtime.PortServiceProvider.Protocols;
+import io.multiraft.node.runtime.Probes;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
@@ -62,6 +64,7 @@ final class TlsCluster implements AutoCloseable {
   private final Map<Integer, Integer> ports = new TreeMap<>();
   private final Map<Integer, MultiraftNode> nodes = new TreeMap<>();
   private final Map<Integer, MeterRegistry> meters = new TreeMap<>();
+  private final Map<Integer, Probes> probes = new TreeMap<>();
   private final Map<Integer, NodeRef> refs = new TreeMap<>();
 
   TlsCluster(
@@ -160,7 +163,7 @@ final class TlsCluster implements AutoCloseable {
         MultiraftNode.start(
             config,
             services.keyValueStores(),
-            NodeServices.of(protocols),
+            NodeServices.of(keepingProbes(id, protocols)),
             NodeThreads.named(),
             MultiraftNode::halt,
             files,
@@ -168,6 +171,19 @@ final class TlsCluster implements AutoCloseable {
     meters.put(id, protocols.meters());
     nodes.put(id, node);
     refs.put(id, node.self());
+  }
+
+  private Protocols keepingProbes(int id, Protocols protocols) {
+    PortProtocol.Factory http2 =
+        node -> {
+          probes.put(id, node.probes());
+          return protocols.http2().orElseThrow().start(node);
+        };
+    return new Protocols(protocols.http1(), Optional.of(http2), protocols.meters());
+  }
+
+  Probes probes(int id) {
+    return probes.get(id);
   }
 
   private static NodeTransport unreachable(NodeTransport sockets) {

@@ -21,6 +21,7 @@ import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.multiraft.node.etcd.forward.CallForwarder;
 import io.multiraft.node.etcd.forward.NodeAddresses;
 import io.multiraft.node.etcd.transport.CallTracker;
+import io.multiraft.node.etcd.transport.ConnectionGate;
 import io.multiraft.node.etcd.transport.ConnectionOrigin;
 import io.multiraft.node.etcd.transport.ConnectionRegistry;
 import io.multiraft.node.etcd.transport.DelayedPings;
@@ -40,6 +41,7 @@ import io.multiraft.node.kv.KvRequests;
 import io.multiraft.node.kv.LeaseHolders;
 import io.multiraft.node.port.shared.IncompleteMessages;
 import io.multiraft.node.port.shared.PeriodicChecks;
+import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.port.tls.PeerTls;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -54,8 +56,10 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -97,6 +101,7 @@ public final class EtcdServer implements AutoCloseable {
   private final ReadBudget watchBudget = ReadBudget.forWatches();
   private final ConnectionRegistry connectionRegistry;
   private final GrpcListener listener = new GrpcListener();
+  private final ConnectionGate gate = new ConnectionGate();
   private final IncompleteMessages incompleteMessages;
   private final ExecutorService workers;
   private final ExecutorService readers;
@@ -295,6 +300,14 @@ public final class EtcdServer implements AutoCloseable {
   }
 
   /**
+   * Lets clients' connections wait while the condition holds, for a limited time. Called before the
+   * first connection is served.
+   */
+  public void delayClientsWhile(BooleanSupplier isBehind, ScheduledExecutorService timer) {
+    gate.shutWhile(isBehind, timer);
+  }
+
+  /**
    * Completes if all members of a group can apply a list of its clients; fails with a status that
    * tells what to do.
    */
@@ -331,7 +344,13 @@ public final class EtcdServer implements AutoCloseable {
         .addLast(incompleteMessages.watch(requests::bytes, requests::oldestRequest))
         .addLast(new WriteCoalescer())
         .addLast(new DelayedPings());
-    listener.accept(connection, () -> DirectCalls.install(connection, attributes, directMethods));
+    // other nodes may forward calls for groups that only this one has
+    Executor turn =
+        origin.identity() instanceof Identity.Node
+            ? Runnable::run
+            : step -> gate.pass(connection, step);
+    listener.accept(
+        connection, turn, () -> DirectCalls.install(connection, attributes, directMethods));
   }
 
   /**

@@ -104,14 +104,12 @@ public final class GroupRouter implements ServerInterceptor {
         return forwarder.forward(call, headers, own, e.group(), e.getStatus());
       }
       if (leavesToOthers(group, call.getMethodDescriptor())) {
-        if (forwardedFor.isEmpty()) {
-          String id = Integer.toUnsignedString(group.server().groupId());
-          return forwarder.forward(
-              new RevisionNotingCall<>(call, group.store()), headers, own, id, GrpcStatus.STOPPED);
-        } else if (!group.hasData()) {
-          return refuse(call, GrpcStatus.STOPPED, ForwardHeaders.NOT_HERE);
-        } else if (headers.containsKey(ForwardHeaders.SEARCH)) {
-          return refuse(call, GrpcStatus.STOPPED, ForwardHeaders.LOADING);
+        Optional<ServerCall.Listener<Q>> passedOn =
+            forwardedFor.isEmpty()
+                ? forwardWhileLoading(call, headers, own, group)
+                : refuseWhileLoading(call, headers, group);
+        if (passedOn.isPresent()) {
+          return passedOn.get();
         }
       }
       connection
@@ -153,6 +151,29 @@ public final class GroupRouter implements ServerInterceptor {
       call.close(e.getStatus(), new Metadata());
       return new ServerCall.Listener<>() {};
     }
+  }
+
+  /** Returns empty if the client's call is to wait for the own member. */
+  private <Q, R> Optional<ServerCall.Listener<Q>> forwardWhileLoading(
+      ServerCall<Q, R> call, Metadata headers, Optional<String> own, GroupEndpoint group) {
+    String id = Integer.toUnsignedString(group.server().groupId());
+    if (!forwarder.findsSoon(id) && group.hasData()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        forwarder.forward(
+            new RevisionNotingCall<>(call, group.store()), headers, own, id, GrpcStatus.STOPPED));
+  }
+
+  /** Returns empty if the other node's call is to wait for the own member. */
+  private static <Q> Optional<ServerCall.Listener<Q>> refuseWhileLoading(
+      ServerCall<Q, ?> call, Metadata headers, GroupEndpoint group) {
+    if (!group.hasData()) {
+      return Optional.of(refuse(call, GrpcStatus.STOPPED, ForwardHeaders.NOT_HERE));
+    }
+    return headers.containsKey(ForwardHeaders.SEARCH)
+        ? Optional.of(refuse(call, GrpcStatus.STOPPED, ForwardHeaders.LOADING))
+        : Optional.empty();
   }
 
   /** Ends the call of another node, with a trailer that says why. */

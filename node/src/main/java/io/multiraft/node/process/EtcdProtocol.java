@@ -69,6 +69,7 @@ public final class EtcdProtocol implements PortProtocol {
             node.onFatal());
     node.tls().ifPresent(server::enableTls);
     server.setReadiness(() -> node.probes().whyNotReady().isEmpty());
+    server.delayClientsWhile(node.probes()::isBehindOthers, node.loops().next());
     return new EtcdProtocol(server, config, incomplete);
   }
 

@@ -14,20 +14,30 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.multiraft.node.etcd.forward.NodeAddresses;
+import io.multiraft.node.etcd.transport.CallHeaders;
 import io.multiraft.node.kv.KvCommand;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -175,6 +185,69 @@ class LoadingMemberTest {
   }
 
   @Test
+  void callWaitsAtOwnMemberWhileManySearchesRun() throws Exception {
+    ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+    open.push(silent);
+    InMemoryGroup own = loading(true);
+    NodeAddresses others = NodeAddresses.of(List.of("127.0.0.1:" + silent.getLocalPort()));
+    EtcdPort node = new EtcdPort(Optional.empty(), 60_000, others, own);
+    open.push(node);
+    ManagedChannel channel = connect(node);
+    AtomicInteger round = new AtomicInteger();
+
+    await("a call has arrived before the searches timed out")
+        .atMost(60, TimeUnit.SECONDS)
+        .ignoreExceptionsMatching(LoadingMemberTest::isUnavailable)
+        .until(
+            () -> {
+              for (int i = 0; i < 100; i++) {
+                Channel elsewhere = naming(channel, "other-" + round.incrementAndGet());
+                var unused = KVGrpc.newFutureStub(elsewhere).put(PUT);
+              }
+              return KVGrpc.newBlockingStub(naming(channel, "team-a")).put(PUT).hasHeader();
+            });
+
+    assertThat(own.appends).isOne();
+  }
+
+  private static Channel naming(Channel channel, String group) {
+    Metadata name = new Metadata();
+    name.put(CallHeaders.GROUP, group);
+    return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(name));
+  }
+
+  @Test
+  void clientUsesItsOtherEndpointWhileItsConnectionWaits() throws Exception {
+    InMemoryGroup own = new InMemoryGroup(7, "team-a");
+    EtcdPort restarted = node(GROUP, own);
+    AtomicBoolean isBehind = new AtomicBoolean(true);
+    EmbeddedChannel timer = new EmbeddedChannel();
+    timer.freezeTime();
+    restarted.server.delayClientsWhile(isBehind::get, timer.eventLoop());
+    FixedEndpoints both = new FixedEndpoints(restarted, node(GROUP, other));
+    open.push(both);
+    ManagedChannel channel = both.channel;
+    put(channel);
+    await().atMost(60, TimeUnit.SECONDS).until(() -> !restarted.accepted.isEmpty());
+
+    for (int i = 0; i < 100; i++) {
+      put(channel);
+    }
+    assertThat(own.appends).isZero();
+
+    isBehind.set(false);
+    timer.advanceTimeBy(1, TimeUnit.SECONDS);
+    timer.runScheduledPendingTasks();
+    await()
+        .atMost(60, TimeUnit.SECONDS)
+        .until(
+            () -> {
+              put(channel);
+              return own.appends > 0;
+            });
+  }
+
+  @Test
   void answersCallsAboutItself() throws Exception {
     InMemoryGroup own = loading(false);
     own.term = 5;
@@ -216,7 +289,10 @@ class LoadingMemberTest {
 
   /** Connects to a new node with this member. */
   private ManagedChannel client(InMemoryGroup member, EtcdPort... known) throws Exception {
-    EtcdPort port = node(GROUP, member, known);
+    return connect(node(GROUP, member, known));
+  }
+
+  private ManagedChannel connect(EtcdPort port) {
     ManagedChannel channel =
         NettyChannelBuilder.forAddress("127.0.0.1", port.port()).usePlaintext().build();
     open.push(channel::shutdownNow);
@@ -227,7 +303,11 @@ class LoadingMemberTest {
     // The search may time out on a busy machine.
     await("the group is found")
         .atMost(60, TimeUnit.SECONDS)
-        .ignoreExceptionsMatching(e -> Status.fromThrowable(e).getCode() == Status.Code.UNAVAILABLE)
+        .ignoreExceptionsMatching(LoadingMemberTest::isUnavailable)
         .until(() -> KVGrpc.newBlockingStub(channel).put(PUT).hasHeader());
+  }
+
+  private static boolean isUnavailable(Throwable failure) {
+    return Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE;
   }
 }

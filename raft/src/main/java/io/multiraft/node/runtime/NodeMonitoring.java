@@ -4,6 +4,7 @@ import io.multiraft.node.GroupStatus;
 import io.multiraft.node.group.manager.GroupHost;
 import io.multiraft.node.log.NodeLog;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +74,23 @@ final class NodeMonitoring implements Probes {
     return catchingUp.isEmpty()
         ? Optional.empty()
         : Optional.of(catchingUp.size() + " groups are catching up, or wait for addGroup");
+  }
+
+  @Override
+  public synchronized boolean isBehindOthers() {
+    for (Iterator<Integer> ids = catchingUp.iterator(); ids.hasNext(); ) {
+      int groupId = ids.next();
+      if (isSettled(groupId)) {
+        ids.remove();
+      } else if (hasOtherMembers(groupId)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean hasOtherMembers(int groupId) {
+    return groups.manager().status(groupId).filter(group -> group.members().size() > 1).isPresent();
   }
 
   /** A group waits until the program has added it with its state machine. */

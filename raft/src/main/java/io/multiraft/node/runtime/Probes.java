@@ -9,4 +9,9 @@ public interface Probes {
 
   /** Why clients should not connect here; empty if ready. Does not depend on quorums. */
   Optional<String> whyNotReady();
+
+  /** Whether the node is not ready yet because of a group that has members on other nodes. */
+  default boolean isBehindOthers() {
+    return false;
+  }
 }

@@ -66,6 +66,11 @@ public final class CallForwarder implements AutoCloseable {
     return !nodes.isEmpty();
   }
 
+  /** Whether a call for this group would start no search, or one of only a few. */
+  public boolean findsSoon(String group) {
+    return locator.findsSoon(group);
+  }
+
   /**
    * Returns new connections to other nodes, for the calls of one client connection on this loop.
    */

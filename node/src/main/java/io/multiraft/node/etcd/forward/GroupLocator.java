@@ -35,8 +35,11 @@ final class GroupLocator implements AutoCloseable {
 
   private static final int MAX_SEARCHES = 1_000;
 
-  /** How long a failed search is cached. */
-  private static final long NOT_FOUND_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** A search asks every node. Many at once slow down a node that is loading its groups. */
+  static final int FEW_SEARCHES = 16;
+
+  /** How long a result is cached that has no member which can answer now. */
+  private static final long PROVISIONAL_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** In an election no member has a leader, and many calls fail at once. */
   private static final long AVOID_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -118,6 +121,12 @@ final class GroupLocator implements AutoCloseable {
     search.location.whenComplete((found, failure) -> searchEnded());
     addresses().whenComplete(search::ask);
     return search.location;
+  }
+
+  /** Whether {@link #locate} would start no search, or one of only a few. */
+  synchronized boolean findsSoon(String group) {
+    Search known = searches.get(group);
+    return activeSearches < FEW_SEARCHES || (known != null && !known.isExpired());
   }
 
   private synchronized void searchEnded() {
@@ -272,7 +281,7 @@ final class GroupLocator implements AutoCloseable {
     private InetSocketAddress loading;
 
     /** Whether the search has ended without a member that can answer now. */
-    private volatile boolean failed;
+    private volatile boolean isProvisional;
 
     private volatile long finishedNanos;
 
@@ -287,7 +296,8 @@ final class GroupLocator implements AutoCloseable {
 
     /** Whether the search must be repeated. */
     boolean isExpired() {
-      return isSuspect || (failed && System.nanoTime() - finishedNanos > NOT_FOUND_CACHE_NANOS);
+      return isSuspect
+          || (isProvisional && System.nanoTime() - finishedNanos > PROVISIONAL_CACHE_NANOS);
     }
 
     void ask(List<InetSocketAddress> addresses, Throwable failure) {
@@ -346,26 +356,26 @@ final class GroupLocator implements AutoCloseable {
         return;
       }
       if (refusal != null) {
-        fail(new Location.Unavailable(refusal));
+        finishForNow(new Location.Unavailable(refusal));
       } else if (loading != null) {
-        fail(new Location.Node(loading));
+        finishForNow(new Location.Node(loading));
       } else if (unreachableCount > 0 && fallback.isPresent()) {
         location.complete(fallback.get());
       } else if (unreachableCount > 0) {
         // not NOT_FOUND, even if that node is down: the group's only members may be there
-        fail(
+        finishForNow(
             new Location.Unavailable(
                 Status.UNAVAILABLE.withDescription(
                     "etcdserver: this node has no member of the group, and not every other node"
                         + " answered")));
       } else {
-        fail(new Location.NotFound());
+        finishForNow(new Location.NotFound());
       }
     }
 
-    private void fail(Location meanwhile) {
+    private void finishForNow(Location meanwhile) {
       finishedNanos = System.nanoTime();
-      failed = true;
+      isProvisional = true;
       location.complete(meanwhile);
     }
   }

@@ -14,6 +14,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 
 /**
  * The server channel of grpc-java's server. It has no socket: the shared port accepts connections,
@@ -29,9 +30,10 @@ public final class GrpcListener extends AbstractServerChannel {
    * Takes over a connection whose next bytes are the HTTP/2 preface. Called on its event loop.
    * Bytes that arrive before grpc-java's handlers are installed are kept for them.
    *
+   * @param turn runs the next step, at once or when the connection may be served
    * @param installed runs when the connection has grpc-java's handlers, before they get any bytes
    */
-  public void accept(Channel connection, Runnable installed) {
+  public void accept(Channel connection, Executor turn, Runnable installed) {
     if (!isActive()) {
       connection.close();
       return;
@@ -39,7 +41,7 @@ public final class GrpcListener extends AbstractServerChannel {
     PendingReads early = new PendingReads();
     connection.config().setAutoRead(false);
     connection.pipeline().addLast(early);
-    eventLoop().execute(() -> handOver(connection, early, installed));
+    turn.execute(() -> eventLoop().execute(() -> handOver(connection, early, installed)));
   }
 
   /** Runs on this channel's loop. Netty's acceptor at the end of the pipeline adds the handlers. */

@@ -7,12 +7,14 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.multiraft.node.etcd.transport.NodeChannels;
 import io.multiraft.node.port.EventLoopGroups;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +57,26 @@ class GroupLocatorTest {
       }
       assertThat(endedWithLock.get(1, TimeUnit.MINUTES)).isFalse();
     }
+  }
+
+  @Test
+  void findsOnlyKnownGroupsSoonWhileManySearchesRun() throws Exception {
+    EventLoop loop = loops.next();
+    List<CompletableFuture<GroupLocator.Location>> searches = new ArrayList<>();
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        GroupLocator locator = locator("127.0.0.1:" + silent.getLocalPort())) {
+      Runnable check =
+          () -> {
+            for (int i = 0; i < GroupLocator.FEW_SEARCHES; i++) {
+              assertThat(locator.findsSoon("team-" + i)).isTrue();
+              searches.add(locator.locate("team-" + i));
+            }
+            assertThat(locator.findsSoon("team-0")).isTrue();
+            assertThat(locator.findsSoon("other")).isFalse();
+          };
+      loop.submit(check).sync(); // no search can time out meanwhile: this loop runs their timers
+    }
+    searches.forEach(CompletableFuture::join); // else they log during the next test
   }
 
   @Test

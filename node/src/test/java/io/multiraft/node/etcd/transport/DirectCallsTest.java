@@ -233,7 +233,9 @@ class DirectCallsTest {
                         .pipeline()
                         .addLast(new WriteCoalescer(), new DelayedPings(), new FailingWrites());
                     listener.accept(
-                        channel, () -> DirectCalls.install(channel, Attributes.EMPTY, methods));
+                        channel,
+                        Runnable::run,
+                        () -> DirectCalls.install(channel, Attributes.EMPTY, methods));
                   }
                 })
             .bind(InetAddress.getLoopbackAddress(), 0)
