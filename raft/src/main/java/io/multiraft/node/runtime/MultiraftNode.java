@@ -369,12 +369,16 @@ public final class MultiraftNode {
   }
 
   private void transferLeaderships(long timeoutMillis) {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    long deadline = System.nanoTime() + timeoutNanos;
     Handover handover = groups.manager().beginHandover();
     long before = handover.leaderships();
     try {
       while (handover.transferLeaderships() && System.nanoTime() - deadline < 0) {
         Thread.sleep(TRANSFER_POLL_MILLIS);
+        if (deadline - System.nanoTime() < timeoutNanos / 2) {
+          handover.hurry();
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

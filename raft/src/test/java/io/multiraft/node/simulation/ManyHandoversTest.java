@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SilentLog.class)
 class ManyHandoversTest {
   private static final int GROUPS = 600;
-  private static final int MAX_IN_FLIGHT = 512;
+  private static final int MAX_IN_FLIGHT = 64;
+  private static final int MAX_IN_FLIGHT_IN_HURRY = 512;
 
   private final ThreeNodes nodes = new ThreeNodes();
   private final GroupManager groups = nodes.nodes.get(1).groups();
@@ -55,6 +56,14 @@ class ManyHandoversTest {
     nodes.dropped = frame -> false;
     nodes.idle(100);
     assertThat(groups.countLeaders()).isZero();
+  }
+
+  @Test
+  void drainLimitsTransfers() {
+    loseTimeoutNows();
+    groups.setDraining(true);
+    nodes.idle(5);
+    assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT);
   }
 
   @Test
@@ -106,6 +115,10 @@ class ManyHandoversTest {
       nodes.idle(1);
     }
     assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT);
+    handover.hurry();
+    handover.transferLeaderships();
+    nodes.idle(2);
+    assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT_IN_HURRY);
 
     nodes.dropped = frame -> false;
     for (int i = 0; i < 15; i++) {

@@ -6,7 +6,6 @@ import io.multiraft.node.group.replica.Replica;
 import io.multiraft.node.raft.core.RaftConfig;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.Future;
 
 /**
@@ -21,6 +20,7 @@ final class Drain {
   private final GroupRegistry registry;
   private final GroupEventLoop loop;
   private final long retryNanos;
+  private final TransferQueue transfers;
 
   /** By group id, the term of each leadership that is still to be handed over. */
   private final Map<Integer, Long> terms = new HashMap<>();
@@ -30,6 +30,7 @@ final class Drain {
   Drain(GroupRegistry registry, GroupEventLoop loop, RaftConfig config) {
     this.registry = registry;
     this.loop = loop;
+    this.transfers = new TransferQueue(loop, config);
     this.retryNanos = RETRY_ELECTION_TIMEOUTS * config.electionTimeoutNanos();
   }
 
@@ -53,6 +54,7 @@ final class Drain {
   }
 
   private synchronized void transfer() {
+    transfers.expire();
     terms.entrySet().removeIf(led -> !tryTransfer(registry.running(led.getKey()), led.getValue()));
     if (terms.isEmpty()) {
       stopRetries();
@@ -60,16 +62,17 @@ final class Drain {
   }
 
   /** Returns false if the member is gone, or no longer leads in this term. */
-  private static boolean tryTransfer(Replica group, long term) {
+  private boolean tryTransfer(Replica group, long term) {
     boolean leads = group != null && group.leads(group.serverId(), term);
     if (leads) {
-      group.server().transferLeadership(OptionalInt.empty());
+      transfers.add(group, term);
     }
     return leads;
   }
 
   private void stopRetries() {
     terms.clear();
+    transfers.clear();
     if (retries != null) {
       retries.cancel(false);
     }
