@@ -63,7 +63,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   static final int ELECTION_TIMEOUT_MILLIS = 300;
   private static final int HEARTBEAT_MILLIS = 60;
   static final int REQUEST_TIMEOUT_MILLIS = 1_000;
-  private static final int LOOPS = 2;
+  static final int LOOPS = 2;
   private static final int SEGMENT_BYTES = 16 << 10;
   static final long MAX_LOG_BYTES = 4 * SEGMENT_BYTES;
   private static final long CACHE_BYTES = 512;

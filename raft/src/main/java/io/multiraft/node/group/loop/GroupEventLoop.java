@@ -33,7 +33,12 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   private static final int MIN_GROUPS_PER_TURN = 64;
   private static final int MAX_PER_VISIT = 256;
   private static final int TIMER_STEPS_PER_HEARTBEAT = 10;
+  private static final int MAX_ELECTIONS = 64;
   private static final int ELECTION_HEARTBEATS = 5;
+  private static final int MAX_WAKES = 128;
+
+  /** A node that has just started answers slowly, and more groups would slow it further. */
+  private static final int WAKE_HEARTBEATS = 20;
 
   /** Only a compaction was written. */
   private static void ignore() {}
@@ -43,7 +48,8 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   private final NodeLog log;
   private final Consumer<Throwable> onFatal;
   private final TimerQueue timers;
-  private final ElectionLimiter electionLimiter;
+  private final GroupLimiter electionLimiter;
+  private final GroupLimiter wakeLimiter;
   private final RunQueue queued = new RunQueue();
   private final AtomicBoolean scheduled = new AtomicBoolean();
   private final Set<LoopMember> groups = new LinkedHashSet<>();
@@ -94,7 +100,9 @@ public final class GroupEventLoop implements DurableCallback.Loop {
     this.lastTurnNanos = clock.getAsLong();
     this.timers =
         new TimerQueue(loop, clock, Math.max(1, heartbeatNanos / TIMER_STEPS_PER_HEARTBEAT));
-    this.electionLimiter = new ElectionLimiter(this, ELECTION_HEARTBEATS * heartbeatNanos);
+    this.electionLimiter =
+        new GroupLimiter(this, MAX_ELECTIONS, ELECTION_HEARTBEATS * heartbeatNanos);
+    this.wakeLimiter = new GroupLimiter(this, MAX_WAKES, WAKE_HEARTBEATS * heartbeatNanos);
     scheduleWithFixedDelay(heartbeatNanos, this::sweep);
   }
 
@@ -112,9 +120,18 @@ public final class GroupEventLoop implements DurableCallback.Loop {
     return timers;
   }
 
-  /** Limits concurrent elections. */
-  public ElectionLimiter electionLimiter() {
+  /**
+   * Limits concurrent elections. When thousands of groups lose their leader at once, their vote
+   * requests would occupy the loops of all nodes for longer than an election timeout: votes would
+   * arrive after the next campaign has begun, and nobody would win.
+   */
+  public GroupLimiter electionLimiter() {
     return electionLimiter;
+  }
+
+  /** Limits the quiescent leaders that are awake because a node has returned. */
+  public GroupLimiter wakeLimiter() {
+    return wakeLimiter;
   }
 
   /** The node's clock. Any thread. */
@@ -427,6 +444,7 @@ public final class GroupEventLoop implements DurableCallback.Loop {
   private void sweep() {
     lastTurnNanos = clock.getAsLong();
     electionLimiter.expire();
+    wakeLimiter.expire();
     for (int left = waiting.size(); left > 0; left--) {
       LoopMember group = waiting.remove();
       group.inbox().clearWaiting();

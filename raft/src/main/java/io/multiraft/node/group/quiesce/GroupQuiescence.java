@@ -99,6 +99,14 @@ public final class GroupQuiescence {
     }
   }
 
+  /** Whether this is a quiescent leader, and the node is that of a member and responds. */
+  public boolean mayWakeLeader(PeerLiveness node) {
+    return core.role() == Role.LEADER
+        && core.isQuiescent()
+        && node.isResponding()
+        && peers.stream().anyMatch(other -> other.node == node);
+  }
+
   /**
    * Handles a change of a node's liveness; returns whether it affects the core.
    *

@@ -97,6 +97,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   @Prefetched(afterSync = true)
   private final Inbox inbox = new Inbox(this);
 
+  /** Null unless a node has just returned. */
+  private PostponedReturns returns;
+
   /** The node's log then no longer keeps this replica's entries. */
   private boolean hasDiverged;
 
@@ -245,7 +248,15 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   @Override
   public void nodeChanged(PeerLiveness node, boolean restarted) {
     status.markStale();
-    if (!executor.isStopped() && quiescence.nodeChanged(node, restarted, loop.nanoTime())) {
+    if (executor.isStopped()) {
+      return;
+    }
+    if (quiescence.mayWakeLeader(node)) {
+      if (returns == null) {
+        returns = new PostponedReturns(this, core, loop, quiescence);
+      }
+      returns.add(node, restarted);
+    } else if (quiescence.nodeChanged(node, restarted, loop.nanoTime())) {
       loop.markDirty(this);
     }
   }
@@ -430,6 +441,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     if (quiescence.update(now)) {
       loop.markDirty(this);
     }
+    if (returns != null && returns.update()) {
+      returns = null;
+    }
   }
 
   @Override
@@ -469,6 +483,9 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
       messenger.wakeLeader();
     }
     ticker.stop();
+    if (returns != null) {
+      returns.stop();
+    }
     quiescence.stop();
     loop.remove(this);
     snapshots.stop();

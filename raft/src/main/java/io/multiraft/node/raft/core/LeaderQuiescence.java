@@ -59,6 +59,11 @@ final class LeaderQuiescence {
     return was;
   }
 
+  /** Lets the group count as idle from this time on, unless it is used. */
+  void idleFrom(long nanos) {
+    lastActivityNanos = nanos - state.config().quiesceAfterNanos();
+  }
+
   /** Forgets who has agreed, and ignores responses to earlier requests: followers will wake. */
   void endRound() {
     inRound = false;

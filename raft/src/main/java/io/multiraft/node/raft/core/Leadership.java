@@ -104,6 +104,15 @@ final class Leadership {
     }
   }
 
+  /** Wakes because of a node. A group that was idle stays so, and may quiesce at the next tick. */
+  void wakeForNode() {
+    boolean wasQuiescent = quiescence.isQuiescent();
+    wake();
+    if (wasQuiescent) {
+      quiescence.idleFrom(nextHeartbeatNanos);
+    }
+  }
+
   Proposal propose(List<LogEntry> entries) {
     wake();
     if (transfer.isInProgress()) {

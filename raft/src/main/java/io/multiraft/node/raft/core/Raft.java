@@ -96,7 +96,7 @@ final class Raft {
   void setNodeReachable(int serverId, boolean answers) {
     if (leadership() != null) {
       if (leadership().quiescence().setNodeReachable(serverId, answers)) {
-        leadership().wake();
+        leadership().wakeForNode();
       }
     } else if (answers
         && state.leaderServerId() == Role.NO_LEADER

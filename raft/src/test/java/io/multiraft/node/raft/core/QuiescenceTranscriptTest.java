@@ -457,6 +457,19 @@ class QuiescenceTranscriptTest {
   }
 
   @Test
+  void leaderThatANodeWokeQuiescesAtItsNextHeartbeat() {
+    Scenario s = resting();
+    s.nodeAnswers(1, 3, false);
+    s.nodeAnswers(1, 3, true);
+    s.deliverAll();
+    assertThat(s.core(1).isQuiescent()).isFalse();
+
+    s.heartbeat(1);
+
+    assertThat(s.core(1).isQuiescent()).isTrue();
+  }
+
+  @Test
   void quiescentLeaderStepsDownWithoutReachableMajority() {
     Scenario s = resting();
     s.pass(Duration.ofHours(1));

@@ -6,38 +6,34 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Limits concurrent elections on an event loop. When thousands of groups lose their leader at once,
- * their vote requests would occupy the loops of all nodes for longer than an election timeout:
- * votes would arrive after the next campaign has begun, and nobody would win. Used on the loop.
- */
-public final class ElectionLimiter {
-  static final int MAX_CONCURRENT = 64;
-
+/** Limits how many groups of an event loop do something at once. Used on the loop. */
+public final class GroupLimiter {
   private final GroupEventLoop loop;
+  private final int slots;
   private final long timeoutNanos;
 
-  /** Deadline of each running election, oldest first. */
+  /** Deadline of each group that has a slot, oldest first. */
   private final Map<LoopMember, Long> running = new LinkedHashMap<>();
 
   /** Actions of waiting groups, oldest first. */
   private final Map<LoopMember, Runnable> waiting = new LinkedHashMap<>();
 
-  /** Groups whose last election timed out; served after all others. */
+  /** Groups whose last slot timed out; served after all others. */
   private final Map<LoopMember, Runnable> waitingAfterTimeout = new LinkedHashMap<>();
 
   private final Set<LoopMember> timedOut = new HashSet<>();
 
   /**
-   * @param timeoutNanos time after which an election gives up its slot
+   * @param timeoutNanos time after which a group gives up its slot
    */
-  ElectionLimiter(GroupEventLoop loop, long timeoutNanos) {
+  GroupLimiter(GroupEventLoop loop, int slots, long timeoutNanos) {
     this.loop = loop;
+    this.slots = slots;
     this.timeoutNanos = timeoutNanos;
   }
 
   /**
-   * Reserves an election slot; returns whether the group may campaign now.
+   * Reserves a slot; returns whether the group has one now.
    *
    * @param later runs as an action of the group once it gets a slot, if none is free now
    */
@@ -46,9 +42,7 @@ public final class ElectionLimiter {
       return true;
     }
     boolean again = timedOut.contains(group);
-    if (running.size() < MAX_CONCURRENT
-        && waiting.isEmpty()
-        && (!again || waitingAfterTimeout.isEmpty())) {
+    if (running.size() < slots && waiting.isEmpty() && (!again || waitingAfterTimeout.isEmpty())) {
       running.put(group, loop.nanoTime() + timeoutNanos);
       return true;
     }
@@ -56,7 +50,7 @@ public final class ElectionLimiter {
     return false;
   }
 
-  /** Frees the slot of a group that has a leader or no longer campaigns. */
+  /** Frees the slot of a group, or its place in the line. */
   public void finish(LoopMember group) {
     waiting.remove(group);
     waitingAfterTimeout.remove(group);
@@ -66,7 +60,7 @@ public final class ElectionLimiter {
     }
   }
 
-  /** Frees the slots of elections that have timed out; called periodically. */
+  /** Frees the slots that have timed out; called periodically. */
   void expire() {
     long now = loop.nanoTime();
     Iterator<Map.Entry<LoopMember, Long>> places = running.entrySet().iterator();
@@ -87,7 +81,7 @@ public final class ElectionLimiter {
 
   private void admit(Map<LoopMember, Runnable> from) {
     Iterator<Map.Entry<LoopMember, Runnable>> next = from.entrySet().iterator();
-    while (running.size() < MAX_CONCURRENT && next.hasNext()) {
+    while (running.size() < slots && next.hasNext()) {
       Map.Entry<LoopMember, Runnable> admitted = next.next();
       next.remove();
       running.put(admitted.getKey(), loop.nanoTime() + timeoutNanos);

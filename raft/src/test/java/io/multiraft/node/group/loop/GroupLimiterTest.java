@@ -12,12 +12,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Everything here runs on the event loop. */
-class ElectionLimiterTest {
+class GroupLimiterTest {
+  private static final int SLOTS = 64;
+
   private final EventLoop netty = new DefaultEventLoop();
   private final GroupEventLoop loop =
       new GroupEventLoop(netty, System::nanoTime, null, TimeUnit.HOURS.toNanos(1), e -> {});
   private final List<LoopMember> groups =
-      IntStream.range(0, ElectionLimiter.MAX_CONCURRENT + 3)
+      IntStream.range(0, SLOTS + 3)
           .<LoopMember>mapToObj(i -> new GroupEventLoopTest.Member())
           .toList();
   private final List<Integer> admitted = new ArrayList<>();
@@ -33,7 +35,7 @@ class ElectionLimiterTest {
   }
 
   /** Starts an election in all groups; returns how many may run at once. */
-  private long begin(ElectionLimiter campaigns) {
+  private long begin(GroupLimiter campaigns) {
     return IntStream.range(0, groups.size())
         .filter(i -> campaigns.tryStart(groups.get(i), () -> admitted.add(i)))
         .count();
@@ -41,8 +43,8 @@ class ElectionLimiterTest {
 
   @Test
   void excessElectionsWaitForFreeSlot() throws Exception {
-    ElectionLimiter campaigns = new ElectionLimiter(loop, TimeUnit.HOURS.toNanos(1));
-    int first = ElectionLimiter.MAX_CONCURRENT;
+    GroupLimiter campaigns = new GroupLimiter(loop, SLOTS, TimeUnit.HOURS.toNanos(1));
+    int first = SLOTS;
     onLoop(() -> assertThat(begin(campaigns)).isEqualTo(first));
     onLoop(campaigns::expire);
     assertThat(admitted).isEmpty();
@@ -60,8 +62,8 @@ class ElectionLimiterTest {
   /** Groups that cannot elect a leader now must not delay those that can. */
   @Test
   void timedOutElectionsQueueAfterOthers() throws Exception {
-    ElectionLimiter campaigns = new ElectionLimiter(loop, 0);
-    int first = ElectionLimiter.MAX_CONCURRENT;
+    GroupLimiter campaigns = new GroupLimiter(loop, SLOTS, 0);
+    int first = SLOTS;
     onLoop(
         () -> {
           for (int i = 0; i < first; i++) {
@@ -86,8 +88,8 @@ class ElectionLimiterTest {
   /** Otherwise groups without a quorum would block the elections of all others. */
   @Test
   void timedOutElectionFreesItsSlot() throws Exception {
-    ElectionLimiter campaigns = new ElectionLimiter(loop, 0);
-    int first = ElectionLimiter.MAX_CONCURRENT;
+    GroupLimiter campaigns = new GroupLimiter(loop, SLOTS, 0);
+    int first = SLOTS;
     onLoop(() -> assertThat(begin(campaigns)).isEqualTo(first));
     onLoop(campaigns::expire);
     assertThat(admitted).containsExactly(first, first + 1, first + 2);
