@@ -42,6 +42,9 @@ public final class EtcdPort implements AutoCloseable {
   public final EtcdServer server;
   final List<Channel> accepted = new CopyOnWriteArrayList<>();
 
+  /** Of the next connections. */
+  volatile Identity identity = new Identity.PlainText(true);
+
   /** Groups with a member on this node. */
   final List<InMemoryGroup> groups;
 
@@ -87,7 +90,7 @@ public final class EtcdPort implements AutoCloseable {
                   @Override
                   protected void initChannel(Channel channel) {
                     accepted.add(channel);
-                    server.serve(channel, origin(channel, boundGroup));
+                    server.serve(channel, origin(channel, identity, boundGroup));
                   }
                 })
             .bind(new InetSocketAddress("127.0.0.1", 0))
@@ -96,12 +99,13 @@ public final class EtcdPort implements AutoCloseable {
   }
 
   public static ConnectionOrigin origin(Channel channel, Optional<String> boundGroup) {
+    return origin(channel, new Identity.PlainText(true), boundGroup);
+  }
+
+  private static ConnectionOrigin origin(
+      Channel channel, Identity identity, Optional<String> boundGroup) {
     return new ConnectionOrigin(
-        channel.remoteAddress(),
-        new Identity.PlainText(true),
-        boundGroup,
-        Optional.empty(),
-        Optional.empty());
+        channel.remoteAddress(), identity, boundGroup, Optional.empty(), Optional.empty());
   }
 
   public static GroupResolver resolver(List<InMemoryGroup> groups) {

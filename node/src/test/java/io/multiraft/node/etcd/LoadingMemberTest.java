@@ -19,12 +19,16 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.multiraft.node.etcd.forward.NodeAddresses;
 import io.multiraft.node.etcd.transport.CallHeaders;
 import io.multiraft.node.kv.KvCommand;
+import io.multiraft.node.port.tls.Identity;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -38,6 +42,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -221,9 +226,7 @@ class LoadingMemberTest {
     InMemoryGroup own = new InMemoryGroup(7, "team-a");
     EtcdPort restarted = node(GROUP, own);
     AtomicBoolean isBehind = new AtomicBoolean(true);
-    EmbeddedChannel timer = new EmbeddedChannel();
-    timer.freezeTime();
-    restarted.server.delayClientsWhile(isBehind::get, timer.eventLoop());
+    EmbeddedChannel timer = delayClients(restarted, isBehind::get);
     FixedEndpoints both = new FixedEndpoints(restarted, node(GROUP, other));
     open.push(both);
     ManagedChannel channel = both.channel;
@@ -245,6 +248,28 @@ class LoadingMemberTest {
               put(channel);
               return own.appends > 0;
             });
+  }
+
+  @Test
+  void connectionOfAnotherNodeDoesNotWait() throws Exception {
+    EtcdPort restarted = node(loading(true));
+    delayClients(restarted, () -> true);
+    restarted.identity = new Identity.Node(2);
+
+    HealthCheckResponse health =
+        HealthGrpc.newBlockingStub(connect(restarted))
+            .withDeadlineAfter(60, TimeUnit.SECONDS)
+            .check(HealthCheckRequest.getDefaultInstance());
+
+    assertThat(health.getStatus()).isEqualTo(HealthCheckResponse.ServingStatus.SERVING);
+  }
+
+  /** Returns the timer, whose time stands still. */
+  private static EmbeddedChannel delayClients(EtcdPort node, BooleanSupplier isBehind) {
+    EmbeddedChannel timer = new EmbeddedChannel();
+    timer.freezeTime();
+    node.server.delayClientsWhile(isBehind, timer.eventLoop());
+    return timer;
   }
 
   @Test
