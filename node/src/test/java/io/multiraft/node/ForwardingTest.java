@@ -205,7 +205,7 @@ class ForwardingTest {
           .atMost(60, TimeUnit.SECONDS)
           .ignoreExceptionsMatching(ForwardingTest::isUnavailable)
           .untilAsserted(() -> assertThat(kv.range(get).getHeader().getMemberId()).isIn(3L, 4L));
-      assertThat(cluster.probes(2).isBehindOthers()).isTrue();
+      assertThat(cluster.probes(2).saidBehind()).as("clients were kept waiting").isTrue();
       putUntilDone(channel, "k", "meanwhile");
       watch = watch(channel, "k");
       assertThat(watch.next().getCreated()).isTrue();

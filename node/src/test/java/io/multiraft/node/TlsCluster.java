@@ -20,6 +20,7 @@ import io.multiraft.node.process.ServerServices;
 import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.runtime.MultiraftNode;
+import io.multiraft.node.runtime.NodeContext;
 import io.multiraft.node.runtime.NodeServices;
 import io.multiraft.node.runtime.NodeThreads;
 import io.multiraft.node.runtime.PortProtocol;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
@@ -64,7 +66,7 @@ final class TlsCluster implements AutoCloseable {
   private final Map<Integer, Integer> ports = new TreeMap<>();
   private final Map<Integer, MultiraftNode> nodes = new TreeMap<>();
   private final Map<Integer, MeterRegistry> meters = new TreeMap<>();
-  private final Map<Integer, Probes> probes = new TreeMap<>();
+  private final Map<Integer, WatchedProbes> probes = new TreeMap<>();
   private final Map<Integer, NodeRef> refs = new TreeMap<>();
 
   TlsCluster(
@@ -176,13 +178,46 @@ final class TlsCluster implements AutoCloseable {
   private Protocols keepingProbes(int id, Protocols protocols) {
     PortProtocol.Factory http2 =
         node -> {
-          probes.put(id, node.probes());
-          return protocols.http2().orElseThrow().start(node);
+          probes.put(id, new WatchedProbes(node.probes(), new AtomicBoolean()));
+          return protocols
+              .http2()
+              .orElseThrow()
+              .start(
+                  new NodeContext(
+                      node.config(),
+                      node.self(),
+                      node.bootNumber(),
+                      node.groups(),
+                      node.loops(),
+                      node.tls(),
+                      probes.get(id),
+                      node.metrics(),
+                      node.onFatal()));
         };
     return new Protocols(protocols.http1(), Optional.of(http2), protocols.meters());
   }
 
-  Probes probes(int id) {
+  /** The probes that etcd's API gets, and whether they have ever said that the node is behind. */
+  record WatchedProbes(Probes real, AtomicBoolean saidBehind) implements Probes {
+    @Override
+    public Optional<String> whyNotAlive() {
+      return real.whyNotAlive();
+    }
+
+    @Override
+    public Optional<String> whyNotReady() {
+      return real.whyNotReady();
+    }
+
+    @Override
+    public boolean isBehindOthers() {
+      boolean isBehind = real.isBehindOthers();
+      saidBehind.compareAndSet(false, isBehind);
+      return isBehind;
+    }
+  }
+
+  WatchedProbes probes(int id) {
     return probes.get(id);
   }
 
