@@ -369,16 +369,12 @@ public final class MultiraftNode {
   }
 
   private void transferLeaderships(long timeoutMillis) {
-    long timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    long deadline = System.nanoTime() + timeoutNanos;
-    Handover handover = groups.manager().beginHandover();
+    Handover handover =
+        groups.manager().beginHandover(TimeUnit.MILLISECONDS.toNanos(timeoutMillis));
     long before = handover.leaderships();
     try {
-      while (handover.transferLeaderships() && System.nanoTime() - deadline < 0) {
+      while (handover.transferLeaderships()) {
         Thread.sleep(TRANSFER_POLL_MILLIS);
-        if (deadline - System.nanoTime() < timeoutNanos / 2) {
-          handover.hurry();
-        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

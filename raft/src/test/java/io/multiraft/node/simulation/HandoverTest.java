@@ -29,7 +29,9 @@ class HandoverTest {
   /** Returns whether the nodes are done within an election timeout. */
   private boolean handOver(List<Integer> stopping) {
     List<Handover> handovers =
-        stopping.stream().map(id -> nodes.nodes.get(id).groups().beginHandover()).toList();
+        stopping.stream()
+            .map(id -> nodes.nodes.get(id).groups().beginHandover(Long.MAX_VALUE))
+            .toList();
     for (int tenths = 0; tenths < 10; tenths++) {
       if (handovers.stream().filter(Handover::transferLeaderships).count() == 0) {
         return true;
@@ -65,7 +67,7 @@ class HandoverTest {
         frame ->
             frame.type() == MessageType.REQUEST_VOTE_RESPONSE
                 || frame.type() == MessageType.BATCH_RESPONSE;
-    Handover handover = nodes.nodes.get(before.serverId()).groups().beginHandover();
+    Handover handover = nodes.nodes.get(before.serverId()).groups().beginHandover(Long.MAX_VALUE);
     handover.transferLeaderships();
     nodes.idle(3);
     assertThat(handover.leaderships()).isZero();
@@ -76,7 +78,7 @@ class HandoverTest {
   void triesAgainWhenSilentFollowersAnswer() {
     nodes.dropped = frame -> frame.type() == MessageType.APPEND_ENTRIES_RESPONSE;
     nodes.run(2 * ThreeNodes.ELECTION_NANOS, Set.of(before.serverId()));
-    Handover handover = nodes.nodes.get(before.serverId()).groups().beginHandover();
+    Handover handover = nodes.nodes.get(before.serverId()).groups().beginHandover(Long.MAX_VALUE);
     assertThat(handover.transferLeaderships()).isTrue();
     nodes.run(ThreeNodes.ELECTION_NANOS / 10, Set.of());
     assertThat(handover.leaderships()).isOne();

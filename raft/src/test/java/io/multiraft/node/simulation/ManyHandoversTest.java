@@ -101,7 +101,7 @@ class ManyHandoversTest {
 
   @Test
   void transfersThatEndStartTheNext() {
-    groups.beginHandover().transferLeaderships();
+    groups.beginHandover(Long.MAX_VALUE).transferLeaderships();
     nodes.idle(10);
     assertThat(groups.countLeaders()).isZero();
   }
@@ -109,22 +109,45 @@ class ManyHandoversTest {
   @Test
   void limitsTransfersAndRepeatsThemAfterAnElectionTimeout() {
     loseTimeoutNows();
-    Handover handover = groups.beginHandover();
-    for (int i = 0; i < 5; i++) {
-      assertThat(handover.transferLeaderships()).isTrue();
-      nodes.idle(1);
-    }
+    Handover handover = groups.beginHandover(Long.MAX_VALUE);
+    continueFor(5, handover);
     assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT);
-    handover.hurry();
-    handover.transferLeaderships();
-    nodes.idle(2);
-    assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT_IN_HURRY);
 
     nodes.dropped = frame -> false;
-    for (int i = 0; i < 15; i++) {
+    continueFor(15, handover);
+    assertThat(handover.leaderships()).isZero();
+  }
+
+  @Test
+  void hurriesAfterHalfOfItsTimeAndThenGivesUp() {
+    loseTimeoutNows();
+    Handover handover = groups.beginHandover(ThreeNodes.ELECTION_NANOS);
+    continueFor(5, handover);
+    assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT);
+    continueFor(3, handover);
+    assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT_IN_HURRY);
+    assertThat(handover.transferLeaderships()).isTrue();
+
+    nodes.idle(2);
+    assertThat(handover.transferLeaderships()).isFalse();
+  }
+
+  @Test
+  void stopDuringDrainSharesItsLimit() {
+    loseTimeoutNows();
+    groups.setDraining(true);
+    nodes.idle(20); // the transfers that run now are not those of the first groups
+    int earlier = timeoutNows.get();
+    nodes.idle(10);
+    groups.beginHandover(Long.MAX_VALUE).transferLeaderships();
+    nodes.idle(5);
+    assertThat(timeoutNows).hasValue(earlier + MAX_IN_FLIGHT);
+  }
+
+  private void continueFor(int tenths, Handover handover) {
+    for (int i = 0; i < tenths; i++) {
       handover.transferLeaderships();
       nodes.idle(1);
     }
-    assertThat(handover.leaderships()).isZero();
   }
 }

@@ -9,6 +9,7 @@ import io.multiraft.node.wire.FrameBatch;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import java.io.IOException;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -60,6 +61,21 @@ class ManyWakesTest {
 
     nodes.idle(100);
     assertThat(awake()).isEqualTo(GROUPS);
+  }
+
+  @Test
+  void leadersThatAreRemovedMakeRoomForTheNext() throws IOException {
+    lose(ManyWakesTest::bringsEntries);
+    nodes.nodes.get(3).start();
+    nodes.idle(10);
+
+    IntStream.rangeClosed(1, GROUPS)
+        .filter(id -> !ReplicaInspector.core(member(1, id)).isQuiescent())
+        .forEach(id -> leaders.remove(id, member(1, id).status().uid(), OptionalInt.empty()));
+    nodes.idle(5); // no slot has timed out
+
+    assertThat(leaders.count()).isEqualTo(GROUPS - MAX_AWAKE);
+    assertThat(leaders.count() - leaders.countQuiescent()).isEqualTo(MAX_AWAKE);
   }
 
   /** Else it would take that node for gone, and quiesce without a member that answers late. */

@@ -504,7 +504,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   /** Stops as on SIGTERM, but gives each step a fixed time, in which it may not finish. */
   void stopCleanly() {
     NodeProcess stopping = process;
-    stopping.host.manager().beginHandover().transferLeaderships();
+    stopping.host.manager().beginHandover(Long.MAX_VALUE).transferLeaderships();
     long third = ELECTION_TIMEOUT_MILLIS * World.MILLI / 3;
     afterInThisProcess(third, () -> ConnectionDrain.finishCommands(stopping.accepted));
     afterInThisProcess(2 * third, () -> ConnectionDrain.goAway(stopping.accepted));

@@ -44,7 +44,7 @@ class SlowRestoreTest {
   @ValueSource(ints = {1, 2})
   void theOtherFollowerTakesOverFromAStoppingLeader(int follower) throws IOException {
     restart(follower);
-    nodes.nodes.get(leader).groups().beginHandover().transferLeaderships();
+    nodes.nodes.get(leader).groups().beginHandover(Long.MAX_VALUE).transferLeaderships();
     nodes.idle(5);
     assertWritesGoOn();
   }

@@ -27,10 +27,10 @@ final class Drain {
 
   private Future<?> retries;
 
-  Drain(GroupRegistry registry, GroupEventLoop loop, RaftConfig config) {
+  Drain(GroupRegistry registry, GroupEventLoop loop, TransferQueue transfers, RaftConfig config) {
     this.registry = registry;
     this.loop = loop;
-    this.transfers = new TransferQueue(loop, config);
+    this.transfers = transfers;
     this.retryNanos = RETRY_ELECTION_TIMEOUTS * config.electionTimeoutNanos();
   }
 
@@ -54,7 +54,6 @@ final class Drain {
   }
 
   private synchronized void transfer() {
-    transfers.expire();
     terms.entrySet().removeIf(led -> !tryTransfer(registry.running(led.getKey()), led.getValue()));
     if (terms.isEmpty()) {
       stopRetries();
@@ -65,7 +64,7 @@ final class Drain {
   private boolean tryTransfer(Replica group, long term) {
     boolean leads = group != null && group.leads(group.serverId(), term);
     if (leads) {
-      transfers.add(group, term);
+      transfers.add(group, term, () -> {});
     }
     return leads;
   }

@@ -63,6 +63,7 @@ public final class GroupManager {
   private final OwnerChanger ownerChanger;
   private final UnsafeRecovery unsafeRecovery;
   private final EmbeddedGroupStarter embeddedStarter;
+  private final TransferQueue transfers;
   private final Drain drain;
 
   GroupManager(
@@ -87,7 +88,8 @@ public final class GroupManager {
     ownerChanger = new OwnerChanger(registry, log, executor);
     unsafeRecovery = new UnsafeRecovery(registry, context, starter, executor);
     embeddedStarter = new EmbeddedGroupStarter(registry, customLogs, this::resume, this::add);
-    drain = new Drain(registry, loop, context.limits().raft());
+    transfers = new TransferQueue(loop, context.limits().raft());
+    drain = new Drain(registry, loop, transfers, context.limits().raft());
     synchronized (registry) {
       recovered.groups().forEach(starter::restartOrWait);
     }
@@ -406,13 +408,15 @@ public final class GroupManager {
   /**
    * The node is about to stop: it drains, and its members refuse leaderships that others hand over.
    * Nodes that stop together would otherwise pass them back and forth.
+   *
+   * @param timeoutNanos the time for all transfers
    */
-  public Handover beginHandover() {
+  public Handover beginHandover(long timeoutNanos) {
     synchronized (registry) {
       admission.setDraining(true);
     }
     registry.running().forEach(Replica::refuseTransfers);
-    return new Handover(registry, loop, context.limits().raft());
+    return new Handover(registry, transfers, loop::nanoTime, timeoutNanos);
   }
 
   /**

@@ -1,20 +1,30 @@
 package io.multiraft.node.group.manager;
 
 import io.multiraft.node.GroupStatus;
-import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.replica.Replica;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
-import io.multiraft.node.raft.core.RaftConfig;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /** Hands the leaderships of a node that stops over to other nodes. Any thread. */
 public final class Handover {
   private final GroupRegistry registry;
   private final TransferQueue transfers;
+  private final LongSupplier clock;
+  private final long startNanos;
+  private final long timeoutNanos;
 
-  Handover(GroupRegistry registry, GroupEventLoop loop, RaftConfig config) {
+  /** By group id, the term in which the other members refused to take over. */
+  private final Map<Integer, Long> keptTerms = new ConcurrentHashMap<>();
+
+  Handover(GroupRegistry registry, TransferQueue transfers, LongSupplier clock, long timeoutNanos) {
     this.registry = registry;
-    this.transfers = new TransferQueue(loop, config);
+    this.transfers = transfers;
+    this.clock = clock;
+    this.startNanos = clock.getAsLong();
+    this.timeoutNanos = timeoutNanos;
   }
 
   /** How many groups that have other voters this node leads. */
@@ -29,24 +39,27 @@ public final class Handover {
   }
 
   /**
-   * Starts or continues the transfers, except those that were refused.
+   * Starts or continues the transfers, except those that were refused. After half of the time more
+   * run at once, which delays the requests of clients.
    *
-   * @return whether there are any, or a successor does not lead yet
+   * @return whether to call again: time is left, and there are transfers or a successor does not
+   *     lead yet
    */
   public boolean transferLeaderships() {
+    long elapsedNanos = clock.getAsLong() - startNanos;
+    if (elapsedNanos > timeoutNanos / 2) {
+      transfers.hurry();
+    }
     boolean any = false;
     for (Replica group : registry.running()) {
       GroupStatus status = group.server().outline();
-      if (leads(status) && !transfers.wasRefused(status)) {
+      long term = status.term();
+      if (leads(status) && keptTerms.getOrDefault(group.groupId(), 0L) != term) {
         any = true;
-        transfers.add(group, status.term());
+        transfers.add(group, term, () -> keptTerms.put(group.groupId(), term));
       }
     }
-    return transfers.expire() || any; // until it leads, a successor may need this node's vote
-  }
-
-  /** Time is running out: more transfers run at once, which delays the requests of clients. */
-  public void hurry() {
-    transfers.hurry();
+    boolean running = transfers.expire(); // until it leads, a successor may need this node's vote
+    return (any || running) && elapsedNanos < timeoutNanos;
   }
 }

@@ -1,6 +1,5 @@
 package io.multiraft.node.group.manager;
 
-import io.multiraft.node.GroupStatus;
 import io.multiraft.node.group.loop.GroupEventLoop;
 import io.multiraft.node.group.replica.Replica;
 import io.multiraft.node.group.replica.TransferRefusedException;
@@ -19,17 +18,16 @@ final class TransferQueue {
   private static final int MAX_IN_FLIGHT = 64;
   private static final int MAX_IN_FLIGHT_IN_HURRY = 512;
 
+  private record Transfer(long term, Runnable onRefusal) {}
+
   private final GroupEventLoop loop;
   private final long retryNanos;
-
-  /** By group id, the term in which the other members refused to take over. */
-  private final Map<Integer, Long> keptTerms = new HashMap<>();
 
   /** By group id, when its transfer started. */
   private final Map<Integer, Long> inFlight = new HashMap<>();
 
-  /** Groups whose transfer has not started, and the term that they lead. */
-  private final Map<Replica, Long> queued = new LinkedHashMap<>();
+  /** Groups whose transfer has not started. */
+  private final Map<Replica, Transfer> queued = new LinkedHashMap<>();
 
   private int maxInFlight = MAX_IN_FLIGHT;
 
@@ -42,10 +40,14 @@ final class TransferQueue {
     this.retryNanos = config.electionTimeoutNanos() + config.heartbeatNanos();
   }
 
-  /** Queues the leadership of a term, unless its transfer is running. */
-  synchronized void add(Replica group, long term) {
+  /**
+   * Queues the leadership of a term, unless its transfer is running.
+   *
+   * @param onRefusal runs if the other members refuse to take over
+   */
+  synchronized void add(Replica group, long term, Runnable onRefusal) {
     if (!inFlight.containsKey(group.groupId())) {
-      queued.put(group, term);
+      queued.put(group, new Transfer(term, onRefusal));
       startQueued();
     }
   }
@@ -56,11 +58,6 @@ final class TransferQueue {
     inFlight.values().removeIf(started -> now - started >= retryNanos);
     startQueued();
     return !inFlight.isEmpty();
-  }
-
-  /** Whether the other members have refused to take over in this term. */
-  synchronized boolean wasRefused(GroupStatus status) {
-    return keptTerms.getOrDefault(status.groupId(), 0L) == status.term();
   }
 
   /** Allows more transfers at a time from now on. */
@@ -76,8 +73,8 @@ final class TransferQueue {
   private void startQueued() {
     while (inFlight.size() < maxInFlight && !queued.isEmpty()) {
       Replica group = queued.keySet().iterator().next();
-      long term = queued.remove(group);
-      if (group.leads(group.serverId(), term)) {
+      Transfer transfer = queued.remove(group);
+      if (group.leads(group.serverId(), transfer.term())) {
         int groupId = group.groupId();
         long now = loop.nanoTime();
         inFlight.put(groupId, now);
@@ -85,14 +82,15 @@ final class TransferQueue {
             .server()
             .transferLeadership(OptionalInt.empty())
             .whenCompleteAsync(
-                (leader, failure) -> ended(groupId, term, now, failure), loop.eventLoop());
+                (leader, failure) -> ended(groupId, transfer, now, failure), loop.eventLoop());
       }
     }
   }
 
-  private synchronized void ended(int groupId, long term, long startedNanos, Throwable failure) {
+  private synchronized void ended(
+      int groupId, Transfer transfer, long startedNanos, Throwable failure) {
     if (failure != null && failure.getCause() instanceof TransferRefusedException) {
-      keptTerms.put(groupId, term);
+      transfer.onRefusal().run();
     }
     inFlight.remove(groupId, startedNanos);
     startQueued();

@@ -98,7 +98,7 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
   private final Inbox inbox = new Inbox(this);
 
   /** Null unless a node has just returned. */
-  private PostponedReturns returns;
+  private PendingWake pendingWake;
 
   /** The node's log then no longer keeps this replica's entries. */
   private boolean hasDiverged;
@@ -252,10 +252,10 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
       return;
     }
     if (quiescence.mayWakeLeader(node)) {
-      if (returns == null) {
-        returns = new PostponedReturns(this, core, loop, quiescence);
+      if (pendingWake == null) {
+        pendingWake = new PendingWake(this, core, loop, quiescence);
       }
-      returns.add(node, restarted);
+      pendingWake.add(node, restarted);
     } else if (quiescence.nodeChanged(node, restarted, loop.nanoTime())) {
       loop.markDirty(this);
     }
@@ -441,8 +441,8 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
     if (quiescence.update(now)) {
       loop.markDirty(this);
     }
-    if (returns != null && returns.update()) {
-      returns = null;
+    if (pendingWake != null && pendingWake.update()) {
+      pendingWake = null;
     }
   }
 
@@ -483,8 +483,8 @@ public final class Replica implements ReplicaHandle, LivenessListener, AppliedSt
       messenger.wakeLeader();
     }
     ticker.stop();
-    if (returns != null) {
-      returns.stop();
+    if (pendingWake != null) {
+      pendingWake.stop();
     }
     quiescence.stop();
     loop.remove(this);

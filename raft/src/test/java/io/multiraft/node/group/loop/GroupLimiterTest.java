@@ -43,7 +43,7 @@ class GroupLimiterTest {
 
   @Test
   void excessElectionsWaitForFreeSlot() throws Exception {
-    GroupLimiter campaigns = new GroupLimiter(loop, SLOTS, TimeUnit.HOURS.toNanos(1));
+    GroupLimiter campaigns = loop.electionLimiter();
     int first = SLOTS;
     onLoop(() -> assertThat(begin(campaigns)).isEqualTo(first));
     onLoop(campaigns::expire);

@@ -13,7 +13,7 @@ import java.util.Map;
  * at once, their heartbeats would delay the requests of clients and the nodes' catching up. Used on
  * the group's event loop.
  */
-final class PostponedReturns {
+final class PendingWake {
   private final ReplicaHandle group;
   private final RaftCore core;
   private final GroupEventLoop loop;
@@ -22,8 +22,7 @@ final class PostponedReturns {
   /** With whether each has restarted. */
   private final Map<PeerLiveness, Boolean> nodes = new LinkedHashMap<>(2);
 
-  PostponedReturns(
-      ReplicaHandle group, RaftCore core, GroupEventLoop loop, GroupQuiescence quiescence) {
+  PendingWake(ReplicaHandle group, RaftCore core, GroupEventLoop loop, GroupQuiescence quiescence) {
     this.group = group;
     this.core = core;
     this.loop = loop;
