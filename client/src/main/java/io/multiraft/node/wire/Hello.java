@@ -69,6 +69,9 @@ public record Hello(
   /** Takes further pieces of a snapshot before it has answered the last one. */
   public static final long CAPABILITY_SNAPSHOT_WINDOW = 1 << 11;
 
+  /** Appends a command that a node forwards only in the term of the request, unless that is 0. */
+  public static final long CAPABILITY_COMMAND_TERMS = 1 << 12;
+
   /** All capabilities of this version. */
   public static final long CAPABILITIES =
       CAPABILITY_GROUPS
@@ -80,7 +83,8 @@ public record Hello(
           | CAPABILITY_BOOTS
           | CAPABILITY_STATE_HASHES
           | CAPABILITY_GO_AWAY
-          | CAPABILITY_SNAPSHOT_WINDOW;
+          | CAPABILITY_SNAPSHOT_WINDOW
+          | CAPABILITY_COMMAND_TERMS;
 
   /** The format that this version writes. */
   public static final int CURRENT_VERSION = 1;

@@ -72,6 +72,11 @@ final class Mutations {
               "if (surelyNotSent) {",
               "if (surelyNotSent || !surelyNotSent) {"),
           new Mutation(
+              "a forwarded write is repeated whenever the leader changes",
+              "group/replica/UnansweredForwards",
+              "log.term(Math.min(forward.lowestIndex(), core.commitIndex()))",
+              "log.term(core.commitIndex())"),
+          new Mutation(
               "a member continues with an empty disk",
               "group/manager/GroupAdmission",
               "if (!named.equals(self)) {",

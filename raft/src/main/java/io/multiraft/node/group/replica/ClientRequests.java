@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.multiraft.node.RaftException;
 import io.multiraft.node.group.nuraft.NuRaftMembership;
+import io.multiraft.node.port.shared.RaftCaller;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
@@ -17,8 +18,8 @@ import java.util.List;
 
 /**
  * Handles client requests that arrive over the wire, directly or forwarded by another member (wire
- * protocol, sections 8.4 and 8.5). They carry no term and no server id. Used on the group's event
- * loop.
+ * protocol, sections 8.4 and 8.5). They carry no server id, and no term that the core must learn.
+ * Used on the group's event loop.
  */
 final class ClientRequests {
   private static final byte[] NOTHING = {};
@@ -47,7 +48,7 @@ final class ClientRequests {
   }
 
   /** Starts the request and responds now or later. */
-  void handle(RequestFrame request, Responder responder, long deadlineNanos) {
+  void handle(RequestFrame request, RaftCaller caller, Responder responder, long deadlineNanos) {
     if (request.type() != MessageType.CLIENT_REQUEST) {
       long next = log.lastIndex() + 1;
       ResultCode code = members.handle(request);
@@ -61,6 +62,7 @@ final class ClientRequests {
     }
     proposer.enqueueForwarded(
         request.entries(),
+        caller.node().isPresent() ? request.term() : PendingProposal.ANY_TERM,
         deadlineNanos,
         (index, result, failure) -> responder.respond(outcome(request, index, result, failure)));
   }

@@ -8,63 +8,87 @@ import io.multiraft.node.group.nuraft.NuRaftForwarding;
 import io.multiraft.node.group.nuraft.NuRaftLink;
 import io.multiraft.node.port.shared.PeerConnections;
 import io.multiraft.node.port.shared.PeerResponse;
-import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
 import io.multiraft.node.wire.ResultCode;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
-/** Forwards a command to the leader as a client request (wire protocol, section 8.4). */
+/**
+ * Forwards a command to the leader as a client request (wire protocol, section 8.4). It ends once:
+ * by its connection, or by {@link UnansweredForwards} if it names a term. Thread-safe.
+ */
 final class ForwardedProposal implements PeerResponse {
   /** Learns what became of a command, beyond its result. Any thread. */
   interface Listener {
-    /** The leader certainly did not append it. */
+    /** It is certainly never committed. */
     void notAppended(PendingProposal proposal);
 
     /** A Multiraft leader, which had this term when it answered, has applied it at this index. */
     void appliedByLeader(int leaderServerId, long term, long index);
+
+    /** A request that names a term will get no response, but may have arrived. */
+    void connectionLost(ForwardedProposal request);
   }
 
   private final ReplicaHandle group;
   private final Listener listener;
-  private final PendingProposal proposal;
   private final boolean toNuRaftLeader;
+  private final long term;
+  private final long deadlineNanos;
 
+  /** Null once the request has ended. */
+  private final AtomicReference<PendingProposal> pending;
+
+  private volatile boolean lostConnection;
+
+  /**
+   * @param term the only one in which the leader may append it, or {@link PendingProposal#ANY_TERM}
+   */
   ForwardedProposal(
-      ReplicaHandle group, Listener listener, PendingProposal proposal, boolean toNuRaftLeader) {
+      ReplicaHandle group,
+      Listener listener,
+      PendingProposal proposal,
+      boolean toNuRaftLeader,
+      long term) {
     this.group = group;
     this.listener = listener;
-    this.proposal = proposal;
     this.toNuRaftLeader = toNuRaftLeader;
+    this.term = term;
+    this.deadlineNanos = proposal.deadlineNanos();
+    this.pending = new AtomicReference<>(proposal);
   }
 
   /** Sends the command. */
-  static void forward(
-      ReplicaHandle group,
-      Listener listener,
+  void send(
       NuRaftForwarding nuRaftForwarding,
       PeerConnections peers,
       NuRaftLink link,
-      ServerConfig leader,
-      PendingProposal proposal) {
+      ServerConfig leader) {
+    PendingProposal proposal = pending.get();
     RequestFrame request =
         RequestFrame.legacy(
-            MessageType.CLIENT_REQUEST, 0, 0, 0, 0, 0, 0, List.of(proposal.entry()));
-    boolean old = NodeRef.fromAux(leader.aux()).isEmpty();
-    ForwardedProposal outcome = new ForwardedProposal(group, listener, proposal, old);
-    if (old && proposal.batchNumber >= 0) {
-      nuRaftForwarding.sendInOrder(proposal.batchNumber, link, leader, request, outcome);
-    } else if (old) {
-      nuRaftForwarding.send(link, leader, request, outcome);
+            MessageType.CLIENT_REQUEST, 0, 0, term, 0, 0, 0, List.of(proposal.entry()));
+    if (toNuRaftLeader && proposal.batchNumber >= 0) {
+      nuRaftForwarding.sendInOrder(proposal.batchNumber, link, leader, request, this);
+    } else if (toNuRaftLeader) {
+      nuRaftForwarding.send(link, leader, request, this);
     } else {
-      link.send(peers, leader, request, outcome);
+      link.send(peers, leader, request, this);
     }
   }
 
   @Override
   public void onResponse(ResponseFrame response) {
+    PendingProposal proposal = pending.getAndSet(null);
+    if (proposal != null) {
+      answer(proposal, response);
+    }
+  }
+
+  private void answer(PendingProposal proposal, ResponseFrame response) {
     ResultCode code = response.resultCode();
     if (response.isNoSpace()) {
       proposal.fail(Reason.NO_SPACE, "the disk of the leader of " + group + " is nearly full");
@@ -90,25 +114,54 @@ final class ForwardedProposal implements PeerResponse {
 
   @Override
   public boolean expireUnsent(long nowNanos) {
-    if (isAwaited(nowNanos)) {
-      return false;
+    if (!isAwaited(nowNanos)) {
+      fail(Reason.OVERLOADED, "timed out waiting for the connection to the leader of " + group);
     }
-    proposal.fail(
-        Reason.OVERLOADED, "timed out waiting for the connection to the leader of " + group);
-    return true;
+    return hasEnded();
   }
 
   @Override
   public boolean isAwaited(long nowNanos) {
-    return proposal.deadlineNanos() - nowNanos > 0;
+    return deadlineNanos - nowNanos > 0;
   }
 
   @Override
   public void onFailure(boolean surelyNotSent) {
     if (surelyNotSent) {
-      listener.notAppended(proposal);
+      neverCommitted();
+    } else if (term == PendingProposal.ANY_TERM) {
+      giveUp();
     } else {
-      proposal.fail(Reason.UNKNOWN_OUTCOME, "the connection to the leader was lost");
+      lostConnection = true;
+      listener.connectionLost(this);
+    }
+  }
+
+  boolean hasEnded() {
+    return pending.get() == null;
+  }
+
+  boolean hasLostConnection() {
+    return lostConnection;
+  }
+
+  /** Returns the command to be proposed again, unless the request has ended. */
+  void neverCommitted() {
+    PendingProposal proposal = pending.getAndSet(null);
+    if (proposal != null) {
+      listener.notAppended(proposal);
+    }
+  }
+
+  /** Fails the command after the loss of its connection, unless the request has ended. */
+  void giveUp() {
+    fail(Reason.UNKNOWN_OUTCOME, "the connection to the leader was lost");
+  }
+
+  private void fail(Reason reason, String message) {
+    PendingProposal proposal = pending.getAndSet(null);
+    if (proposal != null) {
+      proposal.fail(reason, message);
     }
   }
 }

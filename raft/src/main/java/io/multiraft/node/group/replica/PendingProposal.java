@@ -20,6 +20,8 @@ final class PendingProposal {
    */
   static final int OVERHEAD_BYTES = 256;
 
+  static final long ANY_TERM = 0;
+
   /** Of a request with several commands, only the last one is answered. */
   @SuppressWarnings("UnnecessaryLambda") // known by its identity
   static final Outcome UNANSWERED = (index, result, failure) -> {};
@@ -62,6 +64,9 @@ final class PendingProposal {
   /** Whether it is never held back. Set before it is queued. */
   boolean isUrgent;
 
+  /** The term in which it may be appended. Set before it is queued. */
+  long onlyInTerm = ANY_TERM;
+
   /** The same for commands that must stay in order, else negative. Set before it is queued. */
   int batchNumber = -1;
 
@@ -101,6 +106,10 @@ final class PendingProposal {
 
   boolean forwardable() {
     return forwardable;
+  }
+
+  boolean fits(long currentTerm) {
+    return onlyInTerm == ANY_TERM || onlyInTerm == currentTerm;
   }
 
   boolean isLastOfRequest() {

@@ -9,13 +9,16 @@ import io.multiraft.node.group.loop.ReplicaHandle;
 import io.multiraft.node.group.nuraft.NuRaftLink;
 import io.multiraft.node.group.replica.PendingProposal.Outcome;
 import io.multiraft.node.group.replica.RefusedProposals.Cause;
+import io.multiraft.node.port.shared.PeerConnections;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.NodeRef;
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.ServerConfig;
 import io.multiraft.node.raft.core.Prefetched;
 import io.multiraft.node.raft.core.Proposal;
 import io.multiraft.node.raft.core.RaftCore;
+import io.multiraft.node.wire.Hello;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,6 +63,9 @@ final class Proposer implements ForwardedProposal.Listener {
   private boolean awaitsLeader;
 
   private int batches;
+
+  /** Null while there are none. */
+  private UnansweredForwards unanswered;
 
   Proposer(
       ReplicaHandle group,
@@ -198,9 +204,10 @@ final class Proposer implements ForwardedProposal.Listener {
    * Proposes the commands of one forwarded request: all of them or none, since there is one
    * response. They are not forwarded again.
    *
+   * @param term the only one in which they may be appended, or {@link PendingProposal#ANY_TERM}
    * @param outcome of the last command
    */
-  void enqueueForwarded(List<LogEntry> commands, long deadlineNanos, Outcome outcome) {
+  void enqueueForwarded(List<LogEntry> commands, long term, long deadlineNanos, Outcome outcome) {
     boolean urgent = commands.size() == 1 && isUrgent(commands.get(0));
     Optional<RaftException> refusal = reserve(commands, urgent);
     if (refusal.isPresent()) {
@@ -213,6 +220,7 @@ final class Proposer implements ForwardedProposal.Listener {
           new PendingProposal(
               commands.get(i), deadlineNanos, false, WriteTrace.NONE, pending, told);
       proposal.isUrgent = urgent;
+      proposal.onlyInTerm = term;
       enqueue(proposal);
     }
   }
@@ -227,6 +235,12 @@ final class Proposer implements ForwardedProposal.Listener {
   public void appliedByLeader(int leaderServerId, long term, long index) {
     executor.handleResponse(
         () -> core.forwardedCommandApplied(leaderServerId, term, index, executor.stepNanos()));
+  }
+
+  /** A replica that has stopped no longer checks its requests. */
+  @Override
+  public void connectionLost(ForwardedProposal request) {
+    executor.execute(() -> {}, stopped -> request.giveUp());
   }
 
   /** Queues the commands again that waited for a leader; returns whether any can be proposed. */
@@ -246,7 +260,7 @@ final class Proposer implements ForwardedProposal.Listener {
         core.role() == Role.LEADER
             ? windowEntries() - (group.log().lastIndex() - state.appliedIndex())
             : Long.MAX_VALUE;
-    List<PendingProposal> gathered = queue.take(room);
+    List<PendingProposal> gathered = refuseOtherTerms(queue.take(room));
     holdsBack = queue.hasUnproposed();
     if (gathered.isEmpty()) {
       return;
@@ -270,6 +284,19 @@ final class Proposer implements ForwardedProposal.Listener {
     }
   }
 
+  /** Returns the others. The sender of a refused one may have given it to another leader. */
+  private List<PendingProposal> refuseOtherTerms(List<PendingProposal> proposals) {
+    long term = core.term();
+    boolean any = false;
+    for (int i = 0; i < proposals.size(); i++) {
+      if (!proposals.get(i).fits(term)) {
+        any = true;
+        proposals.get(i).fail(Reason.NOT_LEADER, "the term of " + group + " has changed");
+      }
+    }
+    return any ? proposals.stream().filter(proposal -> proposal.fits(term)).toList() : proposals;
+  }
+
   private List<LogEntry> entries(List<PendingProposal> proposals) {
     if (proposals.size() == 1) { // the most frequent case where many groups are written
       return List.of(link.flags().applyTo(proposals.get(0).entry()));
@@ -290,10 +317,24 @@ final class Proposer implements ForwardedProposal.Listener {
     } else {
       proposal.trace().next(WriteTrace.Step.FORWARD);
       queue.forwarded(proposal);
-      Peers nodes = context.nodes();
-      ForwardedProposal.forward(
-          group, this, nodes.forwarding(), nodes.connections(), link, leader.get(), proposal);
+      send(proposal, leader.get());
     }
+  }
+
+  private void send(PendingProposal proposal, ServerConfig leader) {
+    PeerConnections peers = context.nodes().connections();
+    boolean toNuRaft = NodeRef.fromAux(leader.aux()).isEmpty();
+    boolean namesTerm = !toNuRaft && peers.can(leader.endpoint(), Hello.CAPABILITY_COMMAND_TERMS);
+    long term = namesTerm ? core.term() : PendingProposal.ANY_TERM;
+    ForwardedProposal request = new ForwardedProposal(group, this, proposal, toNuRaft, term);
+    if (namesTerm) {
+      if (unanswered == null) {
+        unanswered =
+            new UnansweredForwards(core, group.log(), node -> peers.nodeAt(node).isPresent());
+      }
+      unanswered.add(request, leader.endpoint());
+    }
+    request.send(context.nodes().forwarding(), peers, link, leader);
   }
 
   /** Everything up to this index is committed. */
@@ -331,10 +372,16 @@ final class Proposer implements ForwardedProposal.Listener {
       queue.refuseUnproposed(nowNanos + 2 * windowNanos());
       proposeHeldBack(); // this member may no longer lead
     }
-    return queue.expire(nowNanos);
+    if (unanswered != null && !unanswered.check(nowNanos)) {
+      unanswered = null;
+    }
+    return queue.expire(nowNanos) || unanswered != null;
   }
 
   void stop(String why) {
     queue.stop(why);
+    if (unanswered != null) {
+      unanswered.stop();
+    }
   }
 }

@@ -80,7 +80,7 @@ final class ReplicaRequests implements RaftGroupDispatcher.Handler {
       nuRaftFlags.observe(request);
     }
     if (ClientRequests.isClientRequest(request)) {
-      clientRequests.handle(request, responder, loop.stepNanos() + timeoutNanos);
+      clientRequests.handle(request, caller, responder, loop.stepNanos() + timeoutNanos);
       loop.markWaiting(group);
       loop.markDirty(group);
     } else if (ClientQueries.isClientQuery(request)) {

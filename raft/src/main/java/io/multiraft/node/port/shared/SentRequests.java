@@ -41,9 +41,7 @@ final class SentRequests {
         hello == null
             ? outbound.request().legacy()
             : outbound.request().extended(outbound.groupId(), requestId);
-    if (hello == null
-        ? frame.type().isMultiraftOnly()
-        : !hello.can(requiredCapability(frame.type()))) {
+    if (hello == null ? frame.type().isMultiraftOnly() : !hello.can(requiredCapability(frame))) {
       outbound.response().onFailure(true);
       return;
     }
@@ -79,8 +77,9 @@ final class SentRequests {
     return frames.size() == 1 ? frames.get(0) : new FrameBatch(type, frames);
   }
 
-  private static long requiredCapability(MessageType type) {
-    return switch (type) {
+  private static long requiredCapability(RequestFrame frame) {
+    return switch (frame.type()) {
+      case CLIENT_REQUEST -> frame.term() == 0 ? 0 : Hello.CAPABILITY_COMMAND_TERMS;
       case READ_INDEX_REQUEST -> Hello.CAPABILITY_READ_INDEX;
       case NODE_HEARTBEAT_REQUEST, QUIESCE_REQUEST, WAKE_REQUEST, QUIET_CHECK_REQUEST ->
           Hello.CAPABILITY_QUIESCENCE;

@@ -76,6 +76,6 @@ class ForwardedProposalTest {
             WriteTrace.NONE,
             pending,
             (index, result, failure) -> Optional.ofNullable(failure).ifPresent(failures::add));
-    return new ForwardedProposal(null, null, proposal, true);
+    return new ForwardedProposal(null, null, proposal, true, PendingProposal.ANY_TERM);
   }
 }

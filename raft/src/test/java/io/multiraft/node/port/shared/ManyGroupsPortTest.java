@@ -134,9 +134,10 @@ class ManyGroupsPortTest {
     sent.write(channel, EARLIER, heartbeat(2), 0);
     sent.write(channel, EARLIER, outbound(3, MessageType.QUIESCE_REQUEST), 0);
     sent.write(channel, EARLIER, outbound(4, MessageType.NODE_HEARTBEAT_REQUEST), 0);
+    sent.write(channel, EARLIER, outbound(5, MessageType.CLIENT_REQUEST), 0); // it has a term
     sent.writeGathered(channel);
     assertThat(written()).containsExactly("1", "2");
-    assertThat(outcomes).containsExactly("3 not sent", "4 not sent");
+    assertThat(outcomes).containsExactly("3 not sent", "4 not sent", "5 not sent");
     outcomes.clear();
     sent.write(channel, null, heartbeat(0), 0);
     sent.write(channel, null, outbound(0, MessageType.READ_INDEX_REQUEST), 0);
