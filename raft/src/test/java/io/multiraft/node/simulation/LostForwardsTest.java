@@ -7,6 +7,7 @@ import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.group.replica.ReplicaInspector;
 import io.multiraft.node.port.shared.RaftCaller;
+import io.multiraft.node.raft.core.RaftCore;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
 import io.multiraft.node.wire.ResponseFrame;
@@ -52,6 +53,28 @@ class LostForwardsTest {
 
     assertThat(write).isCompleted();
     assertThat(nodes.invariants.wasApplied(1, VALUE)).isTrue();
+  }
+
+  @Test
+  void goesToTheNextLeaderAsSoonAsThatHasCommitted() {
+    List<RequestFrame> requests = new ArrayList<>();
+    forwardAndLose(requests);
+    nodes.dropped =
+        frame -> frame.type() == MessageType.CLIENT_REQUEST && requests.add((RequestFrame) frame);
+    RaftCore core = ReplicaInspector.core(follower);
+    long commitIndex = core.commitIndex();
+    nodes.leader().transferLeadership(OptionalInt.of(3));
+    long end = nodes.world.nowNanos() + ThreeNodes.ELECTION_NANOS;
+    while (core.commitIndex() == commitIndex && nodes.world.step(end)) {
+      continue;
+    }
+
+    end = nodes.world.nowNanos() + World.MILLI; // much less than between periodic checks
+    while (nodes.world.step(end)) {
+      continue;
+    }
+
+    assertThat(requests).extracting(RequestFrame::term).endsWith(core.term());
   }
 
   @Test

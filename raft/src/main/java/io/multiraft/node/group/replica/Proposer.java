@@ -225,10 +225,18 @@ final class Proposer implements ForwardedProposal.Listener {
     }
   }
 
-  /** Queues the command until a leader is known. */
+  /** Queues the command until a leader is known. The same leader is asked again after a pause. */
   @Override
-  public void notAppended(PendingProposal proposal) {
-    executor.call(() -> queue.notAppended(proposal), proposal::fail);
+  public void notAppended(PendingProposal proposal, long term) {
+    executor.call(
+        () -> {
+          queue.notAppended(proposal);
+          if (term != PendingProposal.ANY_TERM && term < core.term()) {
+            awaitsLeader = true;
+            executor.gathered();
+          }
+        },
+        proposal::fail);
   }
 
   @Override
@@ -340,6 +348,9 @@ final class Proposer implements ForwardedProposal.Listener {
   /** Everything up to this index is committed. */
   void committed(long index) {
     queue.committed(index);
+    if (unanswered != null) {
+      unanswered.committed();
+    }
   }
 
   /** Completes commands with their results; everything up to {@code lastIndex} is applied. */

@@ -25,6 +25,7 @@ final class UnansweredForwards {
   private final RaftLog log;
   private final Predicate<String> isConnected;
   private final List<Forward> forwards = new ArrayList<>();
+  private long checkedTerm;
 
   /**
    * @param isConnected whether this node is connected to an endpoint
@@ -42,6 +43,14 @@ final class UnansweredForwards {
     forwards.add(new Forward(request, endpoint, term, inLeadersLog + 1));
   }
 
+  /** The commit index may have risen. The first commit of a term returns the lost commands. */
+  void committed() {
+    if (checkedTerm < core.term() && log.term(core.commitIndex()) == core.term()) {
+      checkedTerm = core.term();
+      forwards.forEach(this::returnIfLost);
+    }
+  }
+
   /** Ends the requests that need not wait any longer; returns whether others are left. */
   boolean check(long nowNanos) {
     forwards.removeIf(forward -> forward.request().hasEnded() || tryEnd(forward, nowNanos));
@@ -49,14 +58,19 @@ final class UnansweredForwards {
   }
 
   private boolean tryEnd(Forward forward, long nowNanos) {
+    returnIfLost(forward);
     ForwardedProposal request = forward.request();
-    if (log.term(Math.min(forward.lowestIndex(), core.commitIndex())) > forward.term()) {
-      request.neverCommitted();
-    } else if (request.hasLostConnection()
+    if (request.hasLostConnection()
         && (mayBeCommitted(forward) || leaderIsBack(forward) || !request.isAwaited(nowNanos))) {
       request.giveUp();
     }
     return request.hasEnded();
+  }
+
+  private void returnIfLost(Forward forward) {
+    if (log.term(Math.min(forward.lowestIndex(), core.commitIndex())) > forward.term()) {
+      forward.request().neverCommitted();
+    }
   }
 
   private boolean mayBeCommitted(Forward forward) {

@@ -115,7 +115,7 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
   }
 
   @Override
-  public void notAppended(PendingProposal proposal) {
+  public void notAppended(PendingProposal proposal, long term) {
     outcomes.add("returned");
   }
 
