@@ -22,6 +22,9 @@ const (
 	pollInterval   = 20 * time.Millisecond
 	groupsAtOnce   = 16 // whose leaders are awaited
 	anyKey         = "none"
+
+	// Asking for each of thousands would take as long as what is measured.
+	maxCheckedGroups = 100
 )
 
 // client is etcd's client with all endpoints. It takes them in turn, so two thirds of the requests
@@ -107,6 +110,14 @@ func (c *client) awaitLeaders() error {
 			return fmt.Errorf("a server does not answer for group %d: %w", group, err)
 		}
 		return nil
+	})
+}
+
+// forSomeGroups checks groups that are spread evenly.
+func (c *client) forSomeGroups(check func(named context.Context) error) error {
+	checked := min(len(c.groups), maxCheckedGroups)
+	return forEach(checked, groupsAtOnce, func(number int) error {
+		return check(c.groups[(number+1)*len(c.groups)/checked-1])
 	})
 }
 

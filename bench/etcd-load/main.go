@@ -7,6 +7,8 @@
 // watches open. "step" does the next step with a large store; after the last, its answer is empty.
 // "fill" spreads its keys over the groups; they are put again steadily from "start-writes" to
 // "stop-writes". "own-data N" waits until server N answers without forwarding.
+// "start-failover" names the server that leads, and writes to the others until "stop-failover";
+// "others-read" waits until they answer reads.
 // "values N" sets the bytes of a value for the next rounds, and "clients N" gives each of their first
 // N outstanding requests a client with its own connections.
 package main
@@ -64,9 +66,10 @@ func serve(args []string, files transport.TLSInfo) error {
 	load := newWorkload(client, groups)
 	large := &largeStore{client: client}
 	restarts := &rollout{client: client}
+	failures := &failover{client: client}
 	lines := bufio.NewScanner(input)
 	for lines.Scan() && lines.Text() != "quit" {
-		if answer, err := execute(client, load, large, restarts, lines.Text()); err != nil {
+		if answer, err := execute(client, load, large, restarts, failures, lines.Text()); err != nil {
 			fmt.Println("error", strings.ReplaceAll(err.Error(), "\n", "; "))
 		} else {
 			fmt.Println("ok", answer)
@@ -75,7 +78,7 @@ func serve(args []string, files transport.TLSInfo) error {
 	return lines.Err()
 }
 
-func execute(client *client, load *workload, large *largeStore, restarts *rollout, line string) (string, error) {
+func execute(client *client, load *workload, large *largeStore, restarts *rollout, failures *failover, line string) (string, error) {
 	switch line {
 	case "ready":
 		return "", client.awaitLeaders()
@@ -90,6 +93,13 @@ func execute(client *client, load *workload, large *largeStore, restarts *rollou
 		return "", nil
 	case "stop-writes":
 		return restarts.stopWrites()
+	case "start-failover":
+		leader, err := failures.start()
+		return strconv.Itoa(leader), err
+	case "others-read":
+		return "", failures.awaitReads()
+	case "stop-failover":
+		return failures.stop()
 	case "verify":
 		return strconv.Itoa(len(load.allSlots())), load.verify()
 	}

@@ -17,9 +17,6 @@ const (
 
 	// Smaller than keysPerTxn, so that most groups are used during a restart.
 	keysPerWriteOfManyGroups = 10
-
-	// Spread evenly. Asking for each of thousands would take as long as the restart.
-	maxCheckedGroups = 100
 )
 
 // rollout is the load while servers restart. The groups share the keys of a large store.
@@ -67,7 +64,7 @@ func (r *rollout) startWrites() {
 // stopWrites returns the nanoseconds of the longest write with its read, and how many failed.
 func (r *rollout) stopWrites() (string, error) {
 	if r.steady == nil {
-		return "", errors.New("no writes were started")
+		return "", errNoWrites
 	}
 	longest, failed := r.steady.stop()
 	r.steady = nil
@@ -81,11 +78,8 @@ func (r *rollout) awaitOwnData(id int) error {
 	}
 	server := r.client.each[id-1]
 	maintenance := clientv3.RetryMaintenanceClient(server, server.ActiveConnection())
-	groups := len(r.client.groups)
-	checked := min(groups, maxCheckedGroups)
-	return forEach(checked, groupsAtOnce, func(number int) error {
-		group := (number+1)*groups/checked - 1
-		return await(r.client.groups[group], func(ctx context.Context) error {
+	return r.client.forSomeGroups(func(named context.Context) error {
+		return await(named, func(ctx context.Context) error {
 			return readOwnData(ctx, server, maintenance)
 		})
 	})

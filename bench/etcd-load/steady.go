@@ -2,9 +2,12 @@ package main
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"time"
 )
+
+var errNoWrites = errors.New("no writes were started")
 
 // steadyLoad writes at a fixed rate in the background. It skips turns while all its writers wait.
 type steadyLoad struct {

@@ -30,6 +30,7 @@ public final class BenchCommand implements Callable<Integer> {
   private static final String COLD_START = "cold-start";
   private static final String LARGE_STORE = "large-store";
   private static final String ROLLOUT = "rollout";
+  private static final String FAILOVER = "failover";
   private static final List<String> TLS_SYSTEMS = List.of("multiraft", "forwarded", "etcd");
   private static final int CLEAN_UP_SECONDS = 30;
 
@@ -47,7 +48,8 @@ public final class BenchCommand implements Callable<Integer> {
               + " outstanding), gets-1, gets-64, gets-512, lists-64, txns-1, txns-64, watches-64 (puts with"
               + " 2,000 idle watches), hundred-512, thousand-1024 (for jraft and multiraft only when named here),"
               + " cold-start (the first minute of new servers). Only when named here: large-store (500,000 keys),"
-              + " rollout (restarts with these keys), puts-8k, puts-128k, puts-1m, gets-128k (values of this size),"
+              + " rollout (restarts with these keys), failover (the server that leads fails),"
+              + " puts-8k, puts-128k, puts-1m, gets-128k (values of this size),"
               + " clients-512, clients-gets-512 (puts and gets of so many clients, each with its own connections),"
               + " mixed-4, mixed-64 (nine gets to one put), events-1, events-64 (puts until a watch has them), fan-out-1 (until 100 have), new-watches-64,"
               + " renewals-1, renewals-64 (of leases), locks-1, locks-16.")
@@ -65,6 +67,12 @@ public final class BenchCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "How many groups share the keys of rollout. Default: 1.")
   private Integer rolloutGroups;
+
+  @Option(
+      names = "--failover-groups",
+      paramLabel = "N",
+      description = "How many groups share the writes of failover. Default: 1.")
+  private Integer failoverGroups;
 
   @Option(
       names = "--systems",
@@ -86,7 +94,7 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--rounds",
       paramLabel = "N",
       description =
-          "Number of rounds for each system and workload, and of starts for cold-start, large-store and rollout.")
+          "Number of rounds for each system and workload, and of starts for cold-start, large-store, rollout and failover.")
   private Integer rounds;
 
   @Option(names = "--millis", paramLabel = "N", description = "Duration of a round.")
@@ -167,7 +175,8 @@ public final class BenchCommand implements Callable<Integer> {
             sheets(),
             newServers(),
             only.contains(LARGE_STORE) ? starts() : 0,
-            rollouts(),
+            turns(ROLLOUT, rolloutGroups),
+            turns(FAILOVER, failoverGroups),
             kinds(),
             rounds != null ? rounds : quick ? 3 : 5,
             millis != null ? millis : 1_000,
@@ -176,7 +185,8 @@ public final class BenchCommand implements Callable<Integer> {
     if (plan.sections().isEmpty()
         && plan.coldStarts().isEmpty()
         && plan.largeStoreTurns().isEmpty()
-        && plan.rolloutTurns().isEmpty()) {
+        && plan.rolloutTurns().isEmpty()
+        && plan.failoverTurns().isEmpty()) {
       throw new ParameterException(
           spec.commandLine(),
           "none of --systems %s does any of --only %s"
@@ -258,21 +268,26 @@ public final class BenchCommand implements Callable<Integer> {
 
   private List<Sheet> sheets() {
     List<String> names = new ArrayList<>(Sheet.ALL.stream().map(Sheet::name).toList());
-    names.addAll(List.of(COLD_START, LARGE_STORE, ROLLOUT));
+    names.addAll(List.of(COLD_START, LARGE_STORE, ROLLOUT, FAILOVER));
     check("--only", only, names);
     return Sheet.chosen(only);
   }
 
-  private Plan.Rollouts rollouts() {
-    boolean measured = only.contains(ROLLOUT);
-    if (!measured && rolloutGroups != null) {
-      throw new ParameterException(spec.commandLine(), "--rollout-groups needs rollout in --only");
-    }
-    if (rolloutGroups != null && rolloutGroups < 1) {
+  /**
+   * @param groups the value of the workload's option, or null
+   */
+  private Plan.Turns turns(String workload, Integer groups) {
+    boolean measured = only.contains(workload);
+    String option = "--" + workload + "-groups";
+    if (!measured && groups != null) {
       throw new ParameterException(
-          spec.commandLine(), "--rollout-groups %d: must be 1 or more".formatted(rolloutGroups));
+          spec.commandLine(), option + " needs " + workload + " in --only");
     }
-    return new Plan.Rollouts(measured ? starts() : 0, rolloutGroups != null ? rolloutGroups : 1);
+    if (groups != null && groups < 1) {
+      throw new ParameterException(
+          spec.commandLine(), "%s %d: must be 1 or more".formatted(option, groups));
+    }
+    return new Plan.Turns(measured ? starts() : 0, groups != null ? groups : 1);
   }
 
   private Plan.NewServers newServers() {

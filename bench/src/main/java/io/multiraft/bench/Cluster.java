@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -18,7 +19,7 @@ final class Cluster implements AutoCloseable {
   private static final int LIMIT_SECONDS = 90;
   private static final int STEP_LIMIT_SECONDS = 600;
   private static final int DOWN_SECONDS = 10;
-  private static final int BACK_SECONDS = 3;
+  private static final int STEADY_SECONDS = 3;
   private static final int POLL_MILLIS = 20;
   private static final int REST_MILLIS = 250;
   private static final int MAX_REST_LOOKS = 20;
@@ -185,9 +186,31 @@ final class Cluster implements AutoCloseable {
     servers.restart(id);
     command("own-data " + id);
     long nanos = System.nanoTime() - start;
-    TimeUnit.SECONDS.sleep(BACK_SECONDS);
-    String title = "restart server " + id + (groups == 1 ? "" : ", " + groups + " groups");
-    String line = "%d %s %s".formatted(nanos, command("stop-writes"), title);
+    TimeUnit.SECONDS.sleep(STEADY_SECONDS);
+    return step("restart server " + id, nanos, command("stop-writes"));
+  }
+
+  /**
+   * Lets the server that leads the first group fail under steady writes to the others. The step
+   * lasts until these answer linearizable reads. Afterwards the server is restarted.
+   */
+  Finding.Step failLeader(Servers.Fault fault) throws IOException, InterruptedException {
+    int id = Integer.parseInt(command("start-failover"));
+    TimeUnit.SECONDS.sleep(STEADY_SECONDS);
+    servers.fail(id, fault);
+    long start = System.nanoTime();
+    load.command("others-read", LIMIT_SECONDS, Optional::empty);
+    long nanos = System.nanoTime() - start;
+    TimeUnit.SECONDS.sleep(STEADY_SECONDS);
+    String writes = load.command("stop-failover", LIMIT_SECONDS, Optional::empty);
+    servers.restart(id);
+    command("ready");
+    return step("the leader is " + fault.name().toLowerCase(Locale.ROOT), nanos, writes);
+  }
+
+  private Finding.Step step(String what, long nanos, String writes) throws IOException {
+    String title = what + (groups == 1 ? "" : ", " + groups + " groups");
+    String line = "%d %s %s".formatted(nanos, writes, title);
     return Finding.Step.parse(kind, line, largestServer().residentBytes());
   }
 

@@ -81,10 +81,10 @@ sealed interface Finding {
   }
 
   /**
-   * One step of the work with a large store.
+   * One step of the work with a large store, a restart or a failover.
    *
    * @param longestPutNanos of another client, which put a key again and again meanwhile, until its
-   *     watch had the event or, in a rollout, it had read the key
+   *     watch had the event; in a rollout, it had read the key; in a failover, it had the answer
    * @param failedPuts of that client
    * @param residentBytes of the largest server afterwards
    */

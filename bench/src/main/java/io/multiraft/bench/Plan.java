@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
  * What a run does.
  *
  * @param largeStores how often each system does the work with a large store
+ * @param rollouts restarts of all servers with a large store
+ * @param failovers failures of the server that leads
  * @param rounds of each system and sheet
  * @param millis of a round
  * @param warmUpMillis at most, for one kind of request to a system with one group; unmeasured
@@ -19,7 +21,8 @@ record Plan(
     List<Sheet> sheets,
     NewServers newServers,
     int largeStores,
-    Rollouts rollouts,
+    Turns rollouts,
+    Turns failovers,
     List<SystemKind> systems,
     int rounds,
     int millis,
@@ -47,12 +50,11 @@ record Plan(
   record NewServers(List<Sheet> sheets, int starts) {}
 
   /**
-   * Restarts of all servers with a large store.
+   * Work for which servers are started anew each time.
    *
    * @param count for each system; 0 for none
-   * @param groups that share the keys
    */
-  record Rollouts(int count, int groups) {}
+  record Turns(int count, int groups) {}
 
   /** New servers, their load, and for how long it lasts. */
   record Start(SystemKind system, Sheet sheet, int seconds) {}
@@ -126,6 +128,13 @@ record Plan(
   /** The systems whose servers are restarted, one after the other. */
   List<SystemKind> rolloutTurns() {
     return allServerTurns(rollouts.count());
+  }
+
+  /** The systems whose leaders fail. The load needs endpoints besides that of the leader. */
+  List<SystemKind> failoverTurns() {
+    return allServerTurns(failovers.count()).stream()
+        .filter(system -> system != SystemKind.FORWARDED)
+        .toList();
   }
 
   private List<SystemKind> allServerTurns(int count) {

@@ -207,7 +207,7 @@ final class Report {
     if (systems.isEmpty()) {
       return;
     }
-    List<String> header = new ArrayList<>(List.of("a large store"));
+    List<String> header = new ArrayList<>(List.of("step"));
     systems.forEach(
         system -> header.addAll(List.of(system.title() + ", s", "longest wait, s", "memory, MiB")));
     header(1, header);

@@ -1,5 +1,6 @@
 package io.multiraft.bench;
 
+import io.multiraft.bench.load.Request;
 import io.multiraft.bench.load.RoundResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +30,9 @@ final class Runner {
 
   /** Ctrl-C may end the servers and the load before it interrupts the run. That is no failure. */
   private static final int SIGNAL_MILLIS = 500;
+
+  private static final int FAILOVER_WARM_UP_OUTSTANDING = 64;
+  private static final int FAILOVER_WARM_UP_MILLIS = 5_000;
 
   private final Path home;
   private final Path directory;
@@ -65,6 +69,9 @@ final class Runner {
     }
     for (SystemKind kind : plan.rolloutTurns()) {
       attempt(kind, "rollout", () -> measureRollout(kind));
+    }
+    for (SystemKind kind : plan.failoverTurns()) {
+      attempt(kind, "failover", () -> measureFailovers(kind));
     }
   }
 
@@ -241,14 +248,25 @@ final class Runner {
     }
   }
 
+  private void measureFailovers(SystemKind kind) throws IOException, InterruptedException {
+    try (Cluster cluster = start(kind, plan.failovers().groups())) {
+      for (Servers.Fault fault : Servers.Fault.values()) {
+        cluster.load(Request.PUT, FAILOVER_WARM_UP_OUTSTANDING, FAILOVER_WARM_UP_MILLIS);
+        cluster.rest();
+        record(cluster.failLeader(fault));
+      }
+    }
+  }
+
   private void record(Finding.Step step) throws IOException {
     results.add(step);
     say(
-        "%s, %s: %d ms, longest wait %d ms",
+        "%s, %s: %d ms, longest wait %d ms%s",
         step.system().title(),
         step.title(),
         step.nanos() / 1_000_000,
-        step.longestPutNanos() / 1_000_000);
+        step.longestPutNanos() / 1_000_000,
+        step.failedPuts() == 0 ? "" : ", " + step.failedPuts() + " failures");
   }
 
   private void say(String format, Object... arguments) {

@@ -19,6 +19,21 @@ final class Servers implements AutoCloseable {
 
   private static final int STOP_SECONDS = 30;
 
+  /** How a server fails. */
+  enum Fault {
+    /** Its connections and its port close. */
+    KILLED("KILL"),
+
+    /** It falls silent, as does a machine that loses power. */
+    FROZEN("STOP");
+
+    private final String signal;
+
+    Fault(String signal) {
+      this.signal = signal;
+    }
+  }
+
   private final SystemKind kind;
   private final Path directory;
   private final List<ProcessBuilder> builders = new ArrayList<>();
@@ -80,8 +95,16 @@ final class Servers implements AutoCloseable {
     awaitExit(process);
   }
 
-  /** Starts a stopped server with its data. */
-  void restart(int id) throws IOException {
+  void fail(int id, Fault fault) throws IOException, InterruptedException {
+    String kill = "kill -%s %d".formatted(fault.signal, processes.get(id - 1).pid());
+    if (new ProcessBuilder("sh", "-c", kill).inheritIO().start().waitFor() != 0) {
+      throw new IOException(kill + " has failed");
+    }
+  }
+
+  /** Starts a stopped or failed server with its data. */
+  void restart(int id) throws IOException, InterruptedException {
+    processes.get(id - 1).destroyForcibly().waitFor();
     Redirect log = Redirect.appendTo(log(id).toFile());
     processes.set(id - 1, builders.get(id - 1).redirectOutput(log).start());
   }

@@ -21,6 +21,7 @@ class BenchCommandTest {
     "--tls, --tls with --systems ratis: choose from multiraft",
     "--cold-load=watches-64, --cold-load watches-64: choose from one-1",
     "--cold-load=one-1 --only=one-1, --cold-load needs cold-start in --only",
+    "--failover-groups=10 --only=rollout, --failover-groups needs failover in --only",
     "--rollout-groups=10, --rollout-groups needs rollout in --only",
     "--rollout-groups=0 --only=rollout, --rollout-groups 0: must be 1 or more"
   })

@@ -68,6 +68,7 @@ class PlanTest {
     assertThat(plan.sections().get(0).setups())
         .map(setup -> setup.system().name())
         .containsExactly("MULTIRAFT", "FORWARDED", "ETCD");
+    assertThat(plan.failoverTurns()).hasSize(6).doesNotContain(SystemKind.FORWARDED);
     assertThat(plan.rolloutTurns())
         .map(Enum::name)
         .containsExactly(
@@ -95,7 +96,8 @@ class PlanTest {
         Sheet.ALL,
         new Plan.NewServers(Sheet.chosen(coldLoad), starts),
         starts,
-        new Plan.Rollouts(starts, 1),
+        new Plan.Turns(starts, 1),
+        new Plan.Turns(starts, 1),
         systems,
         1,
         1,

@@ -98,7 +98,7 @@ class ResultsTest {
     results.add(Finding.Step.parse(SystemKind.ETCD, "7000000000 300000000 2 put all", 3 << 20));
 
     assertThat(Report.of(Results.open(directory.resolve("results.json"))))
-        .contains("| a large store | Multiraft, s | longest wait, s | memory, MiB | etcd, s |")
+        .contains("| step | Multiraft, s | longest wait, s | memory, MiB | etcd, s |")
         .contains(
             """
             | put all | 2.00 | 0.00 | 5 | 8.00 | 0.20 (3 failed) | 2 |

@@ -43,6 +43,25 @@ class ServersTest {
   }
 
   @Test
+  void frozenServerStaysUntilItIsRestarted() throws Exception {
+    ServerOptions options = new ServerOptions("", 0, Optional.empty());
+    Path log = home.resolve("server-2.log");
+    try (Servers servers =
+        Servers.start(
+            SystemKind.MULTIRAFT, home, home, Endpoints.free(Servers.MEMBERS), 1, options)) {
+      await().until(() -> Files.readString(log).endsWith("\n"));
+      Path status = Path.of("/proc", Files.readString(log).strip(), "status");
+
+      servers.fail(2, Servers.Fault.FROZEN);
+      await().until(() -> Files.readString(status).contains("(stopped)"));
+      servers.restart(2);
+
+      assertThat(status).doesNotExist();
+      assertThat(servers.obstacle()).isEmpty();
+    }
+  }
+
+  @Test
   void forwardedLoadOnlyAsksAFourthNodeThatKnowsTheOthers() throws IOException {
     SystemKind kind = SystemKind.FORWARDED;
     Endpoints endpoints = Endpoints.free(kind.servers());
