@@ -88,6 +88,22 @@ class LostForwardsTest {
   }
 
   @Test
+  void goesToTheNextLeaderAlsoFromAFollowerThatLackedEntries() {
+    nodes.dropped = frame -> frame instanceof RequestFrame request && request.destinationId() == 2;
+    nodes.write(nodes.member(1));
+    nodes.idle(3);
+    assertThat(ReplicaInspector.log(nodes.member(3)).lastIndex())
+        .isGreaterThan(ReplicaInspector.log(follower).lastIndex());
+    nodes.nodes.remove(1).losePower();
+    nodes.dropped = frame -> false;
+    CompletableFuture<byte[]> write = write(follower);
+
+    nodes.idle(60);
+
+    assertThat(write).isCompleted();
+  }
+
+  @Test
   void isNotRepeatedIfTheLeaderMayHaveCommittedIt() {
     nodes.dropped =
         frame ->

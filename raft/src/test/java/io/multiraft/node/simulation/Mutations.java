@@ -74,8 +74,13 @@ final class Mutations {
           new Mutation(
               "a forwarded write is repeated whenever the leader changes",
               "group/replica/UnansweredForwards",
-              "log.term(Math.min(forward.lowestIndex(), core.commitIndex()))",
+              "log.term(Math.min(forward.lowestIndex, core.commitIndex()))",
               "log.term(core.commitIndex())"),
+          new Mutation(
+              "a forwarded write is not recognized in the log",
+              "group/replica/UnansweredForwards",
+              "command.payloadCrc(), endpoint",
+              "~command.payloadCrc(), endpoint"),
           new Mutation(
               "a member continues with an empty disk",
               "group/manager/GroupAdmission",

@@ -69,7 +69,8 @@ final class Drain {
     return leads;
   }
 
-  private void stopRetries() {
+  /** Starts no further transfers. */
+  synchronized void stopRetries() {
     terms.clear();
     transfers.clear();
     if (retries != null) {

@@ -414,6 +414,7 @@ public final class GroupManager {
   public Handover beginHandover(long timeoutNanos) {
     synchronized (registry) {
       admission.setDraining(true);
+      drain.stopRetries();
     }
     registry.running().forEach(Replica::refuseTransfers);
     return new Handover(registry, transfers, loop::nanoTime, timeoutNanos);

@@ -24,7 +24,7 @@ final class ForwardedProposal implements PeerResponse {
   /** Learns what became of a command, beyond its result. Any thread. */
   interface Listener {
     /** It is certainly never committed. The term is that of its request. */
-    void notAppended(PendingProposal proposal, long term);
+    void neverCommitted(PendingProposal proposal, long term);
 
     /** A Multiraft leader, which had this term when it answered, has applied it at this index. */
     void appliedByLeader(int leaderServerId, long term, long index);
@@ -95,7 +95,7 @@ final class ForwardedProposal implements PeerResponse {
     } else if (ResultCode.BUSY.equals(code)) {
       proposal.fail(Reason.OVERLOADED, "too many pending writes at the leader of " + group);
     } else if (response.isRefusal() || ResultCode.NOT_LEADER.equals(code)) {
-      listener.notAppended(proposal, term);
+      listener.neverCommitted(proposal, term);
     } else if (toNuRaftLeader && !response.isExtended() && response.context().length == 0) {
       // A NuRaft leader that has just stepped down answers like this (wire protocol, section 8.4).
       proposal.fail(Reason.UNKNOWN_OUTCOME, "the leader answered " + code + " without a result");
@@ -149,7 +149,7 @@ final class ForwardedProposal implements PeerResponse {
   void neverCommitted() {
     PendingProposal proposal = pending.getAndSet(null);
     if (proposal != null) {
-      listener.notAppended(proposal, term);
+      listener.neverCommitted(proposal, term);
     }
   }
 

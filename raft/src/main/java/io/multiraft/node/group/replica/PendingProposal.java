@@ -20,6 +20,7 @@ final class PendingProposal {
    */
   static final int OVERHEAD_BYTES = 256;
 
+  /** The term of a client request that may be appended in any. */
   static final long ANY_TERM = 0;
 
   /** Of a request with several commands, only the last one is answered. */

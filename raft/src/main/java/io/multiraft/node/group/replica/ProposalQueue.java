@@ -90,17 +90,17 @@ final class ProposalQueue {
     withoutLeader.add(proposal);
   }
 
-  /** The command leaves for the leader, and may come back by {@link #notAppended}. */
+  /** The command leaves for the leader, and may come back by {@link #neverCommitted}. */
   void forwarded(PendingProposal proposal) {
     proposal.stopsBeforeForwarding = stops;
   }
 
-  /** The leader did not append a forwarded command. */
-  void notAppended(PendingProposal proposal) {
-    if (proposal.stopsBeforeForwarding == stops) {
-      waitForLeader(proposal);
-    } else {
+  /** A forwarded command will never be committed. */
+  void neverCommitted(PendingProposal proposal, long nowNanos) {
+    if (proposal.stopsBeforeForwarding != stops) {
       proposal.fail(Reason.STOPPED, "the owner of the group has changed");
+    } else if (!expireWithoutLeader(proposal, nowNanos)) {
+      waitForLeader(proposal);
     }
   }
 

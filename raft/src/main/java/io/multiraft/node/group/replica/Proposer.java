@@ -227,10 +227,10 @@ final class Proposer implements ForwardedProposal.Listener {
 
   /** Queues the command until a leader is known. The same leader is asked again after a pause. */
   @Override
-  public void notAppended(PendingProposal proposal, long term) {
+  public void neverCommitted(PendingProposal proposal, long term) {
     executor.call(
         () -> {
-          queue.notAppended(proposal);
+          queue.neverCommitted(proposal, executor.stepNanos());
           if (term != PendingProposal.ANY_TERM && term < core.term()) {
             awaitsLeader = true;
             executor.gathered();
@@ -245,7 +245,7 @@ final class Proposer implements ForwardedProposal.Listener {
         () -> core.forwardedCommandApplied(leaderServerId, term, index, executor.stepNanos()));
   }
 
-  /** A replica that has stopped no longer checks its requests. */
+  /** The next {@link #expire} decides about the request, unless the replica has stopped. */
   @Override
   public void connectionLost(ForwardedProposal request) {
     executor.execute(() -> {}, stopped -> request.giveUp());
@@ -292,7 +292,10 @@ final class Proposer implements ForwardedProposal.Listener {
     }
   }
 
-  /** Returns the others. The sender of a refused one may have given it to another leader. */
+  /**
+   * Refuses the commands that were forwarded for another term, since their senders may have given
+   * them to another leader. Returns the remaining ones.
+   */
   private List<PendingProposal> refuseOtherTerms(List<PendingProposal> proposals) {
     long term = core.term();
     boolean any = false;
@@ -340,7 +343,7 @@ final class Proposer implements ForwardedProposal.Listener {
         unanswered =
             new UnansweredForwards(core, group.log(), node -> peers.nodeAt(node).isPresent());
       }
-      unanswered.add(request, leader.endpoint());
+      unanswered.add(request, proposal.entry(), leader.endpoint());
     }
     request.send(context.nodes().forwarding(), peers, link, leader);
   }
@@ -383,7 +386,7 @@ final class Proposer implements ForwardedProposal.Listener {
       queue.refuseUnproposed(nowNanos + 2 * windowNanos());
       proposeHeldBack(); // this member may no longer lead
     }
-    if (unanswered != null && !unanswered.check(nowNanos)) {
+    if (unanswered != null && !unanswered.expire(nowNanos)) {
       unanswered = null;
     }
     return queue.expire(nowNanos) || unanswered != null;

@@ -62,6 +62,17 @@ class ProposalQueueTest {
   }
 
   @Test
+  void forwardedCommandThatReturnsTooLateIsNotProposedAgain() {
+    PendingProposal late = proposal(100);
+    queue.forwarded(late);
+
+    queue.neverCommitted(late, 101);
+
+    assertThat(reason(late)).isEqualTo(Reason.NO_LEADER);
+    assertThat(queue.isEmpty()).isTrue();
+  }
+
+  @Test
   void freesRoomBeforeTheCallerLearnsTheResult() {
     PendingProposal a = proposal(100);
     CompletableFuture<Long> queued = results.get(a).thenApply(result -> pending.bytes());
@@ -97,8 +108,8 @@ class ProposalQueueTest {
     queue.stop("another owner");
     queue.forwarded(after);
 
-    queue.notAppended(before);
-    queue.notAppended(after);
+    queue.neverCommitted(before, 0);
+    queue.neverCommitted(after, 0);
 
     assertThat(reason(before)).isEqualTo(Reason.STOPPED);
     assertThat(queue.retryWaiting()).isTrue();

@@ -22,12 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A follower forwards a command in term 2. Logs are written as the terms of their entries. */
+/**
+ * A follower forwards a command in term 2. Logs are written as the terms of their entries; {@code
+ * 2c} has the bytes of the command.
+ */
 class UnansweredForwardsTest implements ForwardedProposal.Listener {
   private static final long TERM = 2;
 
   private final List<LogEntry> entries = new ArrayList<>();
-  private final ListLog log = new ListLog(() -> entries);
+  private final ListLog log = new ListLog(() -> entries, () -> 1, () -> this.cached);
   private final RaftCore core =
       new RaftCore(
           RaftConfig.of(Duration.ofSeconds(1), Duration.ofMillis(100)),
@@ -43,16 +46,21 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
           0);
   private final UnansweredForwards forwards = new UnansweredForwards(core, log, leader -> false);
   private final List<String> outcomes = new ArrayList<>();
+  private boolean cached = true;
 
   @ParameterizedTest(name = "{0} becomes {1}, committed to {2}")
   @CsvSource({
     "1 2, 1 2 3, 3, true",
     "1 2, 1 2 3, 2, false", // a leader that has the command can still be elected
-    "1 2, 1 2 2 3, 4, false",
+    "1 2, 1 2 2c 3, 4, false",
+    "1 2, 1 2 2 2c 2 3, 6, false",
+    "1 2, 1 2 2 2 3, 5, true",
+    "1 2, 1 2 2 2 3, 4, false",
+    "1 2c, 1 2c 2 3 3c, 5, true", // the same bytes from other clients
     "1 2 2 2, 1 2 3, 3, true",
     "1 2 2 2, 1 2 3, 2, false",
     "1 1 1, 1 3, 2, true",
-    "1 1 1, 1 2 2 3, 4, false" // the leader did not have the last two entries
+    "1 1 1, 1 2 2c 3, 4, false" // the leader did not have the last two entries
   })
   void returnsCommandOnlyIfTheCommittedLogHasNoPlaceForIt(
       String before, String after, long commitIndex, boolean returned) {
@@ -61,8 +69,31 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
 
     replicate(TERM + 1, after, commitIndex);
 
-    assertThat(forwards.check(0)).as("still waits").isEqualTo(!returned);
+    assertThat(forwards.expire(0)).as("still waits").isEqualTo(!returned);
     assertThat(outcomes).isEqualTo(returned ? List.of("returned") : List.of());
+  }
+
+  @Test
+  void comparesEntriesBeforeTheyLeaveTheMemory() {
+    replicate(TERM, "1 2", 1);
+    forward();
+    replicate(TERM + 1, "1 2 2 3", 3);
+    cached = false;
+
+    replicate(TERM + 1, "1 2 2 3", 4);
+
+    assertThat(outcomes).containsExactly("returned");
+  }
+
+  @Test
+  void entryThatWasNotComparedMayBeTheCommand() {
+    replicate(TERM, "1 2", 1);
+    forward();
+    replicate(TERM, "1 2 2c", 3);
+
+    replicate(TERM + 1, "1 2 2c 2 3", 5);
+
+    assertThat(outcomes).isEmpty();
   }
 
   @Test
@@ -70,7 +101,6 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
     replicate(TERM, "1 2", 1);
     ForwardedProposal request = forward();
     replicate(TERM + 1, "1 2 3", 3);
-    forwards.check(0);
 
     assertThat(request.expireUnsent(0)).as("is not sent").isTrue();
     request.onFailure(true);
@@ -85,37 +115,39 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
     replicate(TERM, "1 2", 1);
     forward().onFailure(true);
 
-    assertThat(forwards.check(0)).isFalse();
+    assertThat(forwards.expire(0)).isFalse();
   }
 
   private ForwardedProposal forward() {
     PendingProposal proposal =
         new PendingProposal(
-            entry(0),
+            LogEntry.checked(EntryType.APP_LOG, entry("0c").payload()),
             Long.MAX_VALUE,
             true,
             WriteTrace.NONE,
             new PendingSize(),
             (index, result, failure) -> outcomes.add("ended"));
     ForwardedProposal request = new ForwardedProposal(null, this, proposal, false, TERM);
-    forwards.add(request, "node:2");
+    forwards.add(request, proposal.entry(), "node:2");
     return request;
   }
 
   private void replicate(long term, String terms, long commitIndex) {
     List<LogEntry> all =
-        Arrays.stream(terms.split(" ")).map(each -> entry(Long.parseLong(each))).toList();
+        Arrays.stream(terms.split(" ")).map(UnansweredForwardsTest::entry).toList();
     core.step((int) term, new AppendRequest(1, term, 0, 0, commitIndex, all), 0);
     assertThat(entries).isEqualTo(all);
     assertThat(core.commitIndex()).isEqualTo(commitIndex);
+    forwards.committed();
   }
 
-  private static LogEntry entry(long term) {
-    return LogEntry.of(term, EntryType.APP_LOG, new byte[1]);
+  private static LogEntry entry(String text) {
+    byte[] payload = {(byte) (text.endsWith("c") ? 1 : 0)};
+    return LogEntry.of(text.charAt(0) - '0', EntryType.APP_LOG, payload);
   }
 
   @Override
-  public void notAppended(PendingProposal proposal, long term) {
+  public void neverCommitted(PendingProposal proposal, long term) {
     outcomes.add("returned");
   }
 
