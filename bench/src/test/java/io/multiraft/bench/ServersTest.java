@@ -26,11 +26,8 @@ class ServersTest {
 
   @Test
   void restartsOneServerAndKeepsItsLog() throws Exception {
-    ServerOptions options = new ServerOptions("", 0, Optional.empty());
     Path log = home.resolve("server-2.log");
-    try (Servers servers =
-        Servers.start(
-            SystemKind.MULTIRAFT, home, home, Endpoints.free(Servers.MEMBERS), 1, options)) {
+    try (Servers servers = start()) {
       await().until(() -> Files.readString(log).endsWith("\n"));
 
       servers.stop(2);
@@ -44,11 +41,8 @@ class ServersTest {
 
   @Test
   void frozenServerStaysUntilItIsRestarted() throws Exception {
-    ServerOptions options = new ServerOptions("", 0, Optional.empty());
     Path log = home.resolve("server-2.log");
-    try (Servers servers =
-        Servers.start(
-            SystemKind.MULTIRAFT, home, home, Endpoints.free(Servers.MEMBERS), 1, options)) {
+    try (Servers servers = start()) {
       await().until(() -> Files.readString(log).endsWith("\n"));
       Path status = Path.of("/proc", Files.readString(log).strip(), "status");
 
@@ -93,6 +87,12 @@ class ServersTest {
     }
 
     assertThat(cpu).isEmptyDirectory();
+  }
+
+  private Servers start() throws IOException {
+    ServerOptions options = new ServerOptions("", 0, Optional.empty());
+    return Servers.start(
+        SystemKind.MULTIRAFT, home, home, Endpoints.free(Servers.MEMBERS), 1, options);
   }
 
   private static void deleteFiles(Path directory) throws IOException {
