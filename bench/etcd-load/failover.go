@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strconv"
 	"time"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
@@ -38,7 +39,7 @@ func (f *failover) start() (int, error) {
 		return 0, err
 	}
 	f.steady = startSteadyLoad(failoverInterval, failoverWriters, func() error {
-		_, err := f.others.Put(f.client.groups[rand.N(len(f.client.groups))], failoverKey, "")
+		_, err := f.others.Put(f.client.groups[rand.N(len(f.client.groups))], failoverKey, strconv.Itoa(rand.Int()))
 		return err
 	})
 	return leader + 1, nil
@@ -59,7 +60,7 @@ func findLeader(named context.Context, maintenance clientv3.Maintenance, servers
 	return 0, errors.New("no server is the leader")
 }
 
-// awaitReads returns once the others answer linearizable reads.
+// awaitReads returns once one of the others has answered a linearizable read of each checked group.
 func (f *failover) awaitReads() error {
 	if f.steady == nil {
 		return errNoWrites

@@ -8,7 +8,7 @@
 // "fill" spreads its keys over the groups; they are put again steadily from "start-writes" to
 // "stop-writes". "own-data N" waits until server N answers without forwarding.
 // "start-failover" names the server that leads, and writes to the others until "stop-failover";
-// "others-read" waits until they answer reads.
+// "others-read" waits until reads succeed there.
 // "values N" sets the bytes of a value for the next rounds, and "clients N" gives each of their first
 // N outstanding requests a client with its own connections.
 package main

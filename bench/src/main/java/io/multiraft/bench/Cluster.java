@@ -192,7 +192,7 @@ final class Cluster implements AutoCloseable {
 
   /**
    * Lets the server that leads the first group fail under steady writes to the others. The step
-   * lasts until these answer linearizable reads. Afterwards the server is restarted.
+   * lasts until linearizable reads succeed there. Afterwards the server is restarted.
    */
   Finding.Step failLeader(Servers.Fault fault) throws IOException, InterruptedException {
     int id = Integer.parseInt(command("start-failover"));

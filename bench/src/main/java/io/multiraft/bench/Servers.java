@@ -40,6 +40,9 @@ final class Servers implements AutoCloseable {
   private final List<Process> processes = new ArrayList<>();
   private final List<CpuLimit> limits = new ArrayList<>();
 
+  /** One that is frozen would not end on SIGTERM. */
+  private final List<Process> failed = new ArrayList<>();
+
   private Servers(SystemKind kind, Path directory) {
     this.kind = kind;
     this.directory = directory;
@@ -96,6 +99,7 @@ final class Servers implements AutoCloseable {
   }
 
   void fail(int id, Fault fault) throws IOException, InterruptedException {
+    failed.add(processes.get(id - 1));
     String kill = "kill -%s %d".formatted(fault.signal, processes.get(id - 1).pid());
     if (new ProcessBuilder("sh", "-c", kill).inheritIO().start().waitFor() != 0) {
       throw new IOException(kill + " has failed");
@@ -154,6 +158,7 @@ final class Servers implements AutoCloseable {
   /** Ends the processes; their data goes, their logs stay. */
   @Override
   public void close() throws IOException {
+    failed.forEach(Process::destroyForcibly);
     // etcd would wait for seconds to hand over its leadership; Java may have a profile to write
     processes.forEach(kind == SystemKind.ETCD ? Process::destroyForcibly : Process::destroy);
     try {
