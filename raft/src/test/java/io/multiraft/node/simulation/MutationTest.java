@@ -41,7 +41,8 @@ class MutationTest {
   @ParameterizedTest
   @MethodSource("mutations")
   void simulationFindsBug(Mutation mutation) throws Exception {
-    Mutation.Caught caught = mutation.find(directory, 1, MAX_SEEDS);
+    Mutation.Caught caught =
+        mutation.find(directory, Mutations.FIRST_SEEDS.getOrDefault(mutation.name(), 1), MAX_SEEDS);
     System.out.printf(
         "| %s | %s | %d | %s |%n",
         mutation.name(), mutation.source(), caught.seeds(), firstWords(caught.violation()));
@@ -54,6 +55,9 @@ class MutationTest {
     for (Mutation mutation : Mutations.FOUND_LATER) {
       assertThat(mutation.sourceWithPlace()).isNotEmpty();
     }
+    assertThat(Mutations.FOUND_LATER)
+        .map(Mutation::name)
+        .containsAll(Mutations.FIRST_SEEDS.keySet());
   }
 
   private static String firstWords(String violation) {

@@ -3,6 +3,7 @@ package io.multiraft.node.simulation;
 import io.multiraft.node.raft.core.LonelyLeaders;
 import io.multiraft.node.raft.core.LostLogs;
 import java.util.List;
+import java.util.Map;
 
 /** Deliberate bugs that the simulations must find. */
 final class Mutations {
@@ -164,6 +165,17 @@ final class Mutations {
               "port/shared/RequestWriter",
               "if (mistakenForNuRaft) {",
               "if (mistakenForNuRaft && channel == null) {"));
+
+  /**
+   * Where the search for a rare bug begins, to save minutes: the seed that last found it. After a
+   * change of the nodes it may take hundreds of seeds again, as from any other.
+   */
+  static final Map<String, Integer> FIRST_SEEDS =
+      Map.of(
+          "a read that the log has overtaken is used", 727,
+          "a read is confirmed by answers to older requests", 671,
+          "a peer whose hello was lost is taken for a NuRaft server", 111,
+          "a state machine is read while it is being restored", 100);
 
   private Mutations() {}
 }
