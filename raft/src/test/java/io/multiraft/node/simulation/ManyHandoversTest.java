@@ -110,7 +110,10 @@ class ManyHandoversTest {
   void limitsTransfersAndRepeatsThemAfterAnElectionTimeout() {
     loseTimeoutNows();
     Handover handover = groups.beginHandover(Long.MAX_VALUE);
-    continueFor(5, handover);
+    for (int i = 0; i < 5; i++) {
+      assertThat(handover.transferLeaderships()).isTrue();
+      nodes.idle(1);
+    }
     assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT);
 
     nodes.dropped = frame -> false;
@@ -136,12 +139,21 @@ class ManyHandoversTest {
   void stopDuringDrainSharesItsLimit() {
     loseTimeoutNows();
     groups.setDraining(true);
-    nodes.idle(20); // the transfers that run now are not those of the first groups
-    int earlier = timeoutNows.get();
-    nodes.idle(10);
+    nodes.idle(37); // the first transfers have timed out, and those of other groups run
+    assertThat(timeoutNows).hasValue(2 * MAX_IN_FLIGHT);
     groups.beginHandover(Long.MAX_VALUE).transferLeaderships();
+    nodes.idle(2);
+    assertThat(timeoutNows).hasValue(2 * MAX_IN_FLIGHT);
+  }
+
+  @Test
+  void stopEndsTheTransfersOfADrain() {
+    loseTimeoutNows();
+    groups.setDraining(true);
     nodes.idle(5);
-    assertThat(timeoutNows).hasValue(earlier + MAX_IN_FLIGHT);
+    groups.beginHandover(Long.MAX_VALUE);
+    nodes.idle(30); // those that ran have timed out
+    assertThat(timeoutNows).hasValue(MAX_IN_FLIGHT);
   }
 
   private void continueFor(int tenths, Handover handover) {

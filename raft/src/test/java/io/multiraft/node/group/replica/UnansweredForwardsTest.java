@@ -30,7 +30,7 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
   private static final long TERM = 2;
 
   private final List<LogEntry> entries = new ArrayList<>();
-  private final ListLog log = new ListLog(() -> entries, () -> 1, () -> this.cached);
+  private final ListLog log = new ListLog(() -> entries, () -> this.firstIndex, () -> this.cached);
   private final RaftCore core =
       new RaftCore(
           RaftConfig.of(Duration.ofSeconds(1), Duration.ofMillis(100)),
@@ -47,6 +47,7 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
   private final UnansweredForwards forwards = new UnansweredForwards(core, log, leader -> false);
   private final List<String> outcomes = new ArrayList<>();
   private boolean cached = true;
+  private long firstIndex = 1;
 
   @ParameterizedTest(name = "{0} becomes {1}, committed to {2}")
   @CsvSource({
@@ -96,6 +97,29 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
     assertThat(outcomes).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"8192, true", "8193, false"})
+  void comparesALimitedNumberOfEntriesAtOnce(int count, boolean returned) {
+    replicate(TERM, "1 2", 2);
+    forward();
+
+    replicate(TERM + 1, "1 2" + " 2".repeat(count) + " 3", count + 3);
+
+    assertThat(outcomes).hasSize(returned ? 1 : 0);
+  }
+
+  @Test
+  void entryInASnapshotMayBeTheCommand() {
+    replicate(TERM, "1 2", 1);
+    forward();
+    append(TERM + 1, "1 2 2 2 3", 5);
+    firstIndex = 4;
+
+    forwards.committed();
+
+    assertThat(outcomes).isEmpty();
+  }
+
   @Test
   void returnedCommandIsNotEndedAgainByItsConnection() {
     replicate(TERM, "1 2", 1);
@@ -133,12 +157,16 @@ class UnansweredForwardsTest implements ForwardedProposal.Listener {
   }
 
   private void replicate(long term, String terms, long commitIndex) {
+    append(term, terms, commitIndex);
+    forwards.committed();
+  }
+
+  private void append(long term, String terms, long commitIndex) {
     List<LogEntry> all =
         Arrays.stream(terms.split(" ")).map(UnansweredForwardsTest::entry).toList();
     core.step((int) term, new AppendRequest(1, term, 0, 0, commitIndex, all), 0);
     assertThat(entries).isEqualTo(all);
     assertThat(core.commitIndex()).isEqualTo(commitIndex);
-    forwards.committed();
   }
 
   private static LogEntry entry(String text) {
