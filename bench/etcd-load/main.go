@@ -63,13 +63,16 @@ func serve(args []string, files transport.TLSInfo) error {
 	if err != nil {
 		return err
 	}
-	load := newWorkload(client, groups)
-	large := &largeStore{client: client}
-	restarts := &rollout{client: client}
-	failures := &failover{client: client}
+	all := &loads{
+		client:   client,
+		load:     newWorkload(client, groups),
+		large:    &largeStore{client: client},
+		restarts: &rollout{client: client},
+		failures: &failover{client: client},
+	}
 	lines := bufio.NewScanner(input)
 	for lines.Scan() && lines.Text() != "quit" {
-		if answer, err := execute(client, load, large, restarts, failures, lines.Text()); err != nil {
+		if answer, err := all.execute(lines.Text()); err != nil {
 			fmt.Println("error", strings.ReplaceAll(err.Error(), "\n", "; "))
 		} else {
 			fmt.Println("ok", answer)
@@ -78,46 +81,57 @@ func serve(args []string, files transport.TLSInfo) error {
 	return lines.Err()
 }
 
-func execute(client *client, load *workload, large *largeStore, restarts *rollout, failures *failover, line string) (string, error) {
+// loads keep what they have written from one command to the next.
+type loads struct {
+	client   *client
+	load     *workload
+	large    *largeStore
+	restarts *rollout
+	failures *failover
+	// neighbours is nil until they first run.
+	neighbours *neighbours
+}
+
+func (l *loads) execute(line string) (string, error) {
 	switch line {
 	case "ready":
-		return "", client.awaitLeaders()
+		return "", l.client.awaitLeaders()
 	case "compact":
-		return "", client.compact()
+		return "", l.client.compact()
 	case "step":
-		return large.nextStep()
+		return l.large.nextStep()
 	case "fill":
-		return "", restarts.fill()
+		return "", l.restarts.fill()
 	case "start-writes":
-		restarts.startWrites()
+		l.restarts.startWrites()
 		return "", nil
 	case "stop-writes":
-		return restarts.stopWrites()
+		return l.restarts.stopWrites()
 	case "start-failover":
-		leader, err := failures.start()
+		leader, err := l.failures.start()
 		return strconv.Itoa(leader), err
 	case "others-read":
-		return "", failures.awaitReads()
+		return "", l.failures.awaitReads()
 	case "stop-failover":
-		return failures.stop()
+		return l.failures.stop()
 	case "verify":
-		return strconv.Itoa(len(load.allSlots())), load.verify()
+		return l.verify()
 	}
-	if _, err := fmt.Sscanf(line, "values %d", &load.valueBytes); err == nil {
+	if _, err := fmt.Sscanf(line, "values %d", &l.load.valueBytes); err == nil {
 		return "", nil
 	}
 	var clients int
 	if _, err := fmt.Sscanf(line, "clients %d", &clients); err == nil {
-		load.ownStores, err = client.separate(clients)
+		l.load.ownStores, err = l.client.separate(clients)
 		return "", err
 	}
 	var server int
 	if _, err := fmt.Sscanf(line, "own-data %d", &server); err == nil {
-		return "", restarts.awaitOwnData(server)
+		return "", l.restarts.awaitOwnData(server)
 	}
 	var watches int
 	if _, err := fmt.Sscanf(line, "watch %d", &watches); err == nil {
-		return "", client.watch(watches)
+		return "", l.client.watch(watches)
 	}
 	var kind request
 	var outstanding, millis int
@@ -126,9 +140,11 @@ func execute(client *client, load *workload, large *largeStore, restarts *rollou
 	var result result
 	switch {
 	case err == nil && preparations[kind] != nil:
-		result, err = coordinate(client, preparations[kind], outstanding, duration)
+		result, err = coordinate(l.client, preparations[kind], outstanding, duration)
 	case err == nil && (kind == put || kind == get || kind == list || kind == txn || kind == mixed):
-		result, err = load.run(kind, outstanding, duration)
+		result, err = l.load.run(kind, outstanding, duration)
+	case err == nil && kind == neighbour:
+		result, err = l.runNeighbours(outstanding, duration)
 	default:
 		return "", fmt.Errorf("unknown command %q", line)
 	}
@@ -136,4 +152,27 @@ func execute(client *client, load *workload, large *largeStore, restarts *rollou
 		fmt.Fprintln(os.Stderr, result.failures, "failures, the last:", result.lastFailure)
 	}
 	return result.line(), err
+}
+
+func (l *loads) runNeighbours(outstanding int, duration time.Duration) (result, error) {
+	if l.neighbours == nil {
+		if len(l.client.groups) < 2 {
+			return result{}, errors.New("neighbours need two groups")
+		}
+		quiet, err := dial(l.client.secure, l.client.all.Endpoints()...)
+		if err != nil {
+			return result{}, err
+		}
+		l.neighbours = newNeighbours(l.client, &client{all: quiet, groups: l.client.groups})
+	}
+	return l.neighbours.run(outstanding, l.load.valueBytes, duration)
+}
+
+// verify reads all keys back, and returns how many there are.
+func (l *loads) verify() (string, error) {
+	slots := l.load.allSlots()
+	if l.neighbours != nil {
+		slots = append(slots, l.neighbours.allSlots()...)
+	}
+	return strconv.Itoa(len(slots)), verify(l.client, slots)
 }

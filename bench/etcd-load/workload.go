@@ -39,6 +39,7 @@ type workload struct {
 	store      store
 	ownStores  []store // for the first slots of the next rounds
 	groups     int
+	keyPrefix  string
 	valueBytes int             // of the next rounds
 	slots      map[int][]*slot // by the size of their values
 }
@@ -65,7 +66,7 @@ func (w *workload) run(kind request, outstanding int, duration time.Duration) (r
 	for number := len(slots); number < outstanding; number++ {
 		value := make([]byte, w.valueBytes)
 		rand.New(rand.NewSource(int64(number))).Read(value)
-		key := fmt.Sprintf("%04d-%06d", w.valueBytes, number)
+		key := fmt.Sprintf("%s%04d-%06d", w.keyPrefix, w.valueBytes, number)
 		slots = append(slots, &slot{group: number % w.groups, key: key, value: value})
 	}
 	w.slots[w.valueBytes] = slots
@@ -82,10 +83,10 @@ func (w *workload) allSlots() []*slot {
 	return slices.Concat(slices.Collect(maps.Values(w.slots))...)
 }
 
-// verify reads every key back.
-func (w *workload) verify() error {
-	for _, s := range w.allSlots() {
-		version, value, err := w.store.get(s.group, s.key) // its own client may be closed
+// verify reads the keys back through one client, since their own may be closed.
+func verify(reader store, slots []*slot) error {
+	for _, s := range slots {
+		version, value, err := reader.get(s.group, s.key)
 		if err == nil {
 			err = s.check(version, value)
 		}

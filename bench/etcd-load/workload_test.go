@@ -50,11 +50,11 @@ func writtenTwice(t *testing.T) (*workload, *oneKey) {
 
 func TestALostWriteIsFound(t *testing.T) {
 	load, key := writtenTwice(t)
-	if err := load.verify(); err != nil {
+	if err := verify(load.store, load.allSlots()); err != nil {
 		t.Fatal(err)
 	}
 	key.behind = 1
-	if load.verify() == nil {
+	if verify(load.store, load.allSlots()) == nil {
 		t.Error("the last write is missing, and verify accepts that")
 	}
 }
@@ -98,7 +98,7 @@ func TestASlotUsesItsOwnClientOnlyWhileItHasOne(t *testing.T) {
 func TestKeysAreReadBackThroughTheSharedClient(t *testing.T) {
 	load, key := writtenTwice(t)
 	load.slots[valueBytes][0].store = &oneKey{versions: key.versions, behind: 1}
-	if err := load.verify(); err != nil {
+	if err := verify(load.store, load.allSlots()); err != nil {
 		t.Error(err)
 	}
 }
@@ -137,14 +137,14 @@ func TestAFailedWriteMayBeThereOrNot(t *testing.T) {
 		t.Fatal("the write did not fail")
 	}
 	for key.behind = 0; key.behind <= 1; key.behind++ {
-		if err := load.verify(); err != nil {
+		if err := verify(load.store, load.allSlots()); err != nil {
 			t.Error(err)
 		}
 	}
 }
 
 func TestLineHasCountsAndPercentilesInNanoseconds(t *testing.T) {
-	round := result{failures: 2, duration: time.Second}
+	round := result{answers: 1000, failures: 2, duration: time.Second}
 	for latency := time.Duration(999); latency >= 0; latency-- {
 		round.latencies = append(round.latencies, latency)
 	}

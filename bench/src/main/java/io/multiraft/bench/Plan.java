@@ -33,6 +33,11 @@ record Plan(
 
   /** A system with so many groups, and what it does in each of its turns. */
   record Setup(SystemKind system, int groups, List<Sheet> sheets) {
+    /** More than a pair of neighbours. */
+    boolean hasManyGroups() {
+      return groups > 2;
+    }
+
     /** Such as {@code 100 groups}. */
     String work() {
       return groups == 1 ? "1 group" : groups + " groups";
@@ -60,8 +65,8 @@ record Plan(
   record Start(SystemKind system, Sheet sheet, int seconds) {}
 
   /**
-   * With one group, servers for etcd's clients take turns. Then libraries do, Multiraft's also with
-   * many groups, since that is compared with one. Other systems with many groups can take
+   * With one group or two, servers for etcd's clients take turns. Then libraries do, Multiraft's
+   * also with many groups, since that is compared with one. Other systems with many groups can take
    * gigabytes, so each is alone.
    */
   List<Section> sections() {
@@ -69,7 +74,7 @@ record Plan(
     List<Setup> libraries = new ArrayList<>();
     List<List<Setup>> sections = new ArrayList<>(List.of(servers, libraries));
     for (Setup setup : setups()) {
-      if (setup.groups() > 1 && setup.system() != SystemKind.LIBRARY) {
+      if (setup.hasManyGroups() && setup.system() != SystemKind.LIBRARY) {
         sections.add(List.of(setup));
       } else if (Sheet.ETCD_API.contains(setup.system())) {
         servers.add(setup);
@@ -98,7 +103,7 @@ record Plan(
   long maxWarmUpMillis(Setup setup) {
     long kinds = setup.sheets().stream().map(Sheet::request).distinct().count();
     long millis = warmUpMillis * (kinds + 1) / 2; // they share much of their code
-    return setup.groups() > 1 && setup.system() != SystemKind.MULTIRAFT ? 2 * millis : millis;
+    return setup.hasManyGroups() && setup.system() != SystemKind.MULTIRAFT ? 2 * millis : millis;
   }
 
   /**

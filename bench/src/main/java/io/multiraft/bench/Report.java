@@ -119,8 +119,11 @@ final class Report {
     List<List<String>> rows = new ArrayList<>();
     for (Sheet sheet : Sheet.ALL) {
       OptionalDouble many = libraryThroughput(sheet);
-      OptionalDouble one = libraryThroughput(sheet.withOneGroup());
-      if (sheet.groups() > 1 && many.isPresent() && one.isPresent()) {
+      OptionalDouble one =
+          sheet.groups() > 1 && many.isPresent()
+              ? libraryThroughput(sheet.withOneGroup())
+              : OptionalDouble.empty();
+      if (one.isPresent()) {
         double percent = 100 * many.getAsDouble() / one.getAsDouble();
         rows.add(List.of(sheet.title(), format("%.0f %%", percent)));
       }

@@ -69,6 +69,10 @@ record Sheet(
           new Sheet("renewals-64", Request.RENEW, 1, 64, ETCD_API),
           new Sheet("locks-1", Request.LOCK, 1, 1, ETCD_API),
           new Sheet("locks-16", Request.LOCK, 1, 16, ETCD_API),
+          new Sheet("neighbour-1", Request.NEIGHBOUR, 2, 1, ETCD_API),
+          new Sheet("neighbour-512", Request.NEIGHBOUR, 2, 512, ETCD_API),
+          new Sheet("neighbour-8k", Request.NEIGHBOUR, 2, 512, 0, 8 << 10, false, ETCD_API),
+          new Sheet("neighbour-128k", Request.NEIGHBOUR, 2, 64, 0, 128 << 10, false, ETCD_API),
           new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(LIBRARY, JRAFT)),
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
 
@@ -138,6 +142,7 @@ record Sheet(
           case LIST -> "lists of ten keys";
           case TXN -> "transactions";
           case MIXED -> "nine gets to one put";
+          case NEIGHBOUR -> "puts, and latency of a quiet neighbour";
           case EVENT -> "puts with their event";
           case FAN_OUT -> "puts with events for 100 watches";
           case WATCH -> "new watches";

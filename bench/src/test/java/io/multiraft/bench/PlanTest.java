@@ -17,7 +17,7 @@ class PlanTest {
             section ->
                 section.setups().stream().map(each -> each.system() + " " + each.groups()).toList())
         .containsExactly(
-            List.of("MULTIRAFT 1", "ETCD 1"),
+            List.of("MULTIRAFT 1", "MULTIRAFT 2", "ETCD 1", "ETCD 2"),
             List.of("LIBRARY 1", "LIBRARY 100", "LIBRARY 1000", "SINGLE 1", "JRAFT 1", "RATIS 1"),
             List.of("MULTIRAFT 1000"),
             List.of("JRAFT 100"));
@@ -67,7 +67,7 @@ class PlanTest {
 
     assertThat(plan.sections().get(0).setups())
         .map(setup -> setup.system().name())
-        .containsExactly("MULTIRAFT", "FORWARDED", "ETCD");
+        .containsExactly("MULTIRAFT", "MULTIRAFT", "FORWARDED", "FORWARDED", "ETCD", "ETCD");
     assertThat(plan.failoverTurns()).hasSize(6).doesNotContain(SystemKind.FORWARDED);
     assertThat(plan.rolloutTurns())
         .map(Enum::name)

@@ -17,6 +17,9 @@ public enum Request {
   /** Gets, and a put in place of every tenth. */
   MIXED,
 
+  /** Puts to one group. The latencies are those of another client's rare puts to a second group. */
+  NEIGHBOUR,
+
   /** A put, until a watch has its event. */
   EVENT,
 
@@ -35,7 +38,7 @@ public enum Request {
   /** Whether it adds to the history of keys. */
   public boolean changesKeys() {
     return switch (this) {
-      case PUT, TXN, MIXED, EVENT, FAN_OUT, LOCK -> true;
+      case PUT, TXN, MIXED, NEIGHBOUR, EVENT, FAN_OUT, LOCK -> true;
       case GET, LIST, WATCH, RENEW -> false;
     };
   }
