@@ -88,6 +88,10 @@ public final class Batch {
     return this;
   }
 
+  List<StagedWrite> writes() {
+    return staged;
+  }
+
   /** Whether it writes entries again that are in the log already. */
   boolean rewritesTail() {
     for (StagedWrite write : staged) {

@@ -44,6 +44,7 @@ final class LogWriter implements LogDriver.Steps {
   private final BlockingQueue<Submission> submitted = new LinkedBlockingQueue<>();
   private final Map<Object, Batch> deferred = new ConcurrentHashMap<>();
   private final BatchBuffers buffers = new BatchBuffers();
+  private final RecentWriters writers = new RecentWriters();
   private final AtomicLong pendingBytes = new AtomicLong();
   private final List<Submission> toWrite = new ArrayList<>();
   private final List<WrittenBatch> unsynced = new ArrayList<>();
@@ -118,6 +119,10 @@ final class LogWriter implements LogDriver.Steps {
   /** Everything before this log offset is durable. */
   long durableOffset() {
     return durableOffset;
+  }
+
+  boolean hasOtherWriterThan(int groupId) {
+    return writers.hasOtherThan(groupId, driver.nanoTime());
   }
 
   Counters counters() {
@@ -262,6 +267,7 @@ final class LogWriter implements LogDriver.Steps {
         roll();
       }
       unsynced.add(new WrittenBatch(submission, append(submission)));
+      writers.wrote(submission.batch().writes(), roundStartNanos);
       buffers.release(submission.batch().buffer()); // the segment's writer has copied it
       if (!submission.batch().rewritesTail()) {
         purger.addCredit(submission.body().length());

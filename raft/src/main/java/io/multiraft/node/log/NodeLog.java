@@ -198,6 +198,11 @@ public final class NodeLog implements AutoCloseable {
     return writer.pendingBytes() >= config.maxPendingBytes();
   }
 
+  /** Whether another group has appended entries within the last minute. Any thread. */
+  public boolean hasOtherWriterThan(int groupId) {
+    return writer.hasOtherWriterThan(groupId);
+  }
+
   /** Bytes submitted and not yet durable. */
   public long pendingBytes() {
     return writer.pendingBytes();

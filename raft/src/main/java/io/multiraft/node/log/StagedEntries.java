@@ -52,6 +52,10 @@ final class StagedEntries implements StagedWrite {
     return log;
   }
 
+  int groupId() {
+    return groupId;
+  }
+
   long firstIndex() {
     return firstIndex;
   }

@@ -113,6 +113,7 @@ final class SimulatedConnection {
     private final SimulatedChannel receiver;
     private final SimulatedLoop loop;
     private final Deque<byte[]> pending = new ArrayDeque<>();
+    private long sentNanos;
     private long lastArrivalNanos;
     private boolean broken;
     private boolean receiverGone;
@@ -148,11 +149,14 @@ final class SimulatedConnection {
 
     private void put(byte[] bytes) {
       pending.add(bytes);
+      sentNanos = Math.max(sentNanos, world.nowNanos()) + network.sendingNanos(bytes.length);
       scheduleArrival();
     }
 
     private void scheduleArrival() {
-      lastArrivalNanos = Math.max(lastArrivalNanos + 1, world.nowNanos() + network.transitNanos());
+      lastArrivalNanos =
+          Math.max(
+              lastArrivalNanos + 1, Math.max(sentNanos, world.nowNanos()) + network.transitNanos());
       world.after(lastArrivalNanos - world.nowNanos(), this::arrive);
     }
 

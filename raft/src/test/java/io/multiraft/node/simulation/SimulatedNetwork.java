@@ -44,6 +44,7 @@ final class SimulatedNetwork {
   private final Map<Way, Long> newest = new HashMap<>();
   private double lossChance;
   private long latencyNanos = 200 * World.MICRO;
+  private long nanosPerByte;
   private long lastConnection;
 
   SimulatedNetwork(World world, Counts counts) {
@@ -63,6 +64,15 @@ final class SimulatedNetwork {
   void weather(double chanceOfLoss, long meanLatencyNanos) {
     lossChance = chanceOfLoss;
     latencyNanos = meanLatencyNanos;
+  }
+
+  /** For each direction of each connection. */
+  void limitBandwidth(long bytesPerSecond) {
+    nanosPerByte = 1_000 * World.MILLI / bytesPerSecond;
+  }
+
+  long sendingNanos(int bytes) {
+    return bytes * nanosPerByte;
   }
 
   void listen(int node, Listener listener) {

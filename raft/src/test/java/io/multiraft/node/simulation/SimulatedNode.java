@@ -616,7 +616,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
         new NodeLogConfig(
             identity,
             SEGMENT_BYTES,
-            1 << 20,
+            Math.max(1 << 20, environment.maxLogBytes()),
             8 * CACHE_BYTES, // an eighth of it is for followers
             4 * CACHE_BYTES,
             environment.maxLogBytes(),

@@ -2,9 +2,11 @@ package io.multiraft.node.group.replica;
 
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.raft.core.Prefetched;
+import io.multiraft.node.raft.core.RaftCore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -76,13 +78,22 @@ final class ProposalQueue {
     return taken;
   }
 
+  /** Returns how many of the next ordinary commands begin within so many bytes. */
+  int countWithin(long bytes) {
+    int count = 0;
+    long left = bytes;
+    for (Iterator<PendingProposal> next = toPropose.iterator(); left > 0 && next.hasNext(); ) {
+      left -= RaftCore.proposalBytes(next.next().entry());
+      count++;
+    }
+    return count;
+  }
+
   /** Refuses the next commands to propose that time out before then, except urgent ones. */
-  void refuseUnproposed(long nanos) {
+  void refuseUnproposed(long nanos, RefusedProposals.Cause cause, String why) {
     while (!toPropose.isEmpty() && isOver(toPropose.peek(), nanos)) {
-      refused.count(RefusedProposals.Cause.STATE_MACHINE_SLOW);
-      toPropose
-          .remove()
-          .fail(Reason.OVERLOADED, "the state machine cannot keep up with the writes");
+      refused.count(cause);
+      toPropose.remove().fail(Reason.OVERLOADED, why);
     }
   }
 

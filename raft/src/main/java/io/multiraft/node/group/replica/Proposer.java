@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>A leader appends only what its state machine can apply soon, and holds back the rest. In the
  * log, a command would have to be applied even after its timeout, and make the next ones time out.
+ * Beside other groups, it also keeps within a {@link CommitWindow}.
  */
 final class Proposer implements ForwardedProposal.Listener {
   /** The entries that a leader has not applied may take this part of the request timeout. */
@@ -56,13 +57,16 @@ final class Proposer implements ForwardedProposal.Listener {
   @Prefetched private final ProposalQueue queue;
   @Prefetched private final PendingSize pending = new PendingSize();
 
-  /** Whether commands wait for the state machine before they are appended. */
+  /** Whether commands wait for earlier ones before they are appended. */
   private boolean holdsBack;
 
   /** Whether commands were put aside because no leader could take them. */
   private boolean awaitsLeader;
 
   private int batches;
+
+  /** Null unless this member has lately been a busy leader beside other groups. */
+  private CommitWindow commitWindow;
 
   /** Null while there are none. */
   private UnansweredForwards unanswered;
@@ -264,10 +268,11 @@ final class Proposer implements ForwardedProposal.Listener {
       awaitsLeader = false;
       queue.retryWaiting(); // else the newer ones would overtake them
     }
-    long room =
-        core.role() == Role.LEADER
-            ? windowEntries() - (group.log().lastIndex() - state.appliedIndex())
-            : Long.MAX_VALUE;
+    updateCommitWindow(now);
+    long room = core.role() == Role.LEADER ? applyRoom() : Long.MAX_VALUE;
+    if (commitWindow != null) {
+      room = Math.min(room, queue.countWithin(commitRoomBytes()));
+    }
     List<PendingProposal> gathered = refuseOtherTerms(queue.take(room));
     holdsBack = queue.hasUnproposed();
     if (gathered.isEmpty()) {
@@ -276,6 +281,9 @@ final class Proposer implements ForwardedProposal.Listener {
     Proposal outcome = core.propose(entries(gathered), now);
     if (outcome instanceof Proposal.Appended appended) {
       queue.appended(gathered, appended.firstIndex(), appended.term());
+      if (commitWindow != null) {
+        commitWindow.appended(group.log().lastIndex(), core.uncommittedBytes(), now);
+      }
     } else if (outcome instanceof Proposal.Overloaded) {
       gathered.forEach(
           proposal -> {
@@ -289,6 +297,27 @@ final class Proposer implements ForwardedProposal.Listener {
               ? Optional.empty()
               : core.config().server(notLeader.leaderServerId());
       gathered.forEach(proposal -> forward(proposal, leader));
+    }
+  }
+
+  private long applyRoom() {
+    return windowEntries() - (group.log().lastIndex() - state.appliedIndex());
+  }
+
+  private long commitRoomBytes() {
+    return commitWindow.bytes() - core.uncommittedBytes();
+  }
+
+  private void updateCommitWindow(long now) {
+    if (commitWindow != null
+        && (core.role() != Role.LEADER || !commitWindow.isValid(core.term(), now))) {
+      commitWindow = null;
+    }
+    if (commitWindow == null
+        && pending.bytes() > CommitWindow.MIN_BYTES
+        && core.role() == Role.LEADER
+        && context.log().hasOtherWriterThan(group.groupId())) {
+      commitWindow = new CommitWindow(core.term(), now);
     }
   }
 
@@ -351,6 +380,12 @@ final class Proposer implements ForwardedProposal.Listener {
   /** Everything up to this index is committed. */
   void committed(long index) {
     queue.committed(index);
+    if (commitWindow != null) {
+      commitWindow.committed(index, executor.stepNanos());
+      if (commitRoomBytes() > 0 && applyRoom() > 0) {
+        proposeHeldBack();
+      }
+    }
     if (unanswered != null) {
       unanswered.committed();
     }
@@ -383,7 +418,16 @@ final class Proposer implements ForwardedProposal.Listener {
   boolean expire(long nowNanos) {
     if (holdsBack) {
       // Appended later, they would hardly be applied in time.
-      queue.refuseUnproposed(nowNanos + 2 * windowNanos());
+      long soonNanos = nowNanos + 2 * windowNanos();
+      if (commitWindow != null && commitRoomBytes() <= 0) {
+        queue.refuseUnproposed(
+            soonNanos, Cause.LOG_OVERLOADED, "the disks or links cannot keep up with the writes");
+      } else {
+        queue.refuseUnproposed(
+            soonNanos,
+            Cause.STATE_MACHINE_SLOW,
+            "the state machine cannot keep up with the writes");
+      }
       proposeHeldBack(); // this member may no longer lead
     }
     if (unanswered != null && !unanswered.expire(nowNanos)) {

@@ -17,11 +17,6 @@ import java.util.Optional;
  * messages that follow from all of them.
  */
 final class Leadership {
-  /**
-   * Added to the payload size of each entry, so that the number of empty entries is limited too.
-   */
-  private static final int ENTRY_OVERHEAD_BYTES = 32;
-
   /** If two commands arrive within this many heartbeat intervals, the next one is expected soon. */
   private static final int FREQUENT_PROPOSAL_HEARTBEATS = 3;
 
@@ -120,7 +115,7 @@ final class Leadership {
     }
     long bytes = 0;
     for (int i = 0; i < entries.size(); i++) {
-      bytes += ENTRY_OVERHEAD_BYTES + entries.get(i).payload().length;
+      bytes += UncommittedSize.of(entries.get(i));
     }
     if (!uncommitted.hasRoom(bytes, config.limits().maxUncommittedBytes())) {
       return new Proposal.Overloaded();
@@ -131,6 +126,10 @@ final class Leadership {
     previousProposalNanos = lastProposalNanos;
     lastProposalNanos = state.nowNanos();
     return new Proposal.Appended(firstIndex, state.term());
+  }
+
+  long uncommittedBytes() {
+    return uncommitted.bytes();
   }
 
   private List<LogEntry> inThisTerm(List<LogEntry> entries) {

@@ -182,6 +182,16 @@ public final class RaftCore {
         : new Proposal.NotLeader(state.leaderServerId());
   }
 
+  /** Returns what an entry adds to {@link #uncommittedBytes}. */
+  public static long proposalBytes(LogEntry entry) {
+    return UncommittedSize.of(entry);
+  }
+
+  /** Returns the size of this leader's proposals that are not committed; 0 if it does not lead. */
+  public long uncommittedBytes() {
+    return isLeader() ? raft.leadership().uncommittedBytes() : 0;
+  }
+
   /**
    * Reports that a leader has answered a command that this follower forwarded. The follower then
    * need not wait for the commit index in the leader's next request. Not for answers of NuRaft

@@ -6,11 +6,13 @@ import io.multiraft.node.RaftException;
 import io.multiraft.node.RaftException.Reason;
 import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
+import io.multiraft.node.raft.core.RaftCore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Callers must get the true outcome of a write whatever happens to leadership. */
@@ -215,12 +217,21 @@ class ProposalQueueTest {
   }
 
   @Test
+  void countsTheCommandsThatBeginWithinSomeBytes() {
+    List.of(proposal(100), proposal(100), proposal(100)).forEach(queue::enqueue);
+    long each = RaftCore.proposalBytes(proposal(100).entry());
+
+    assertThat(LongStream.of(-1, 0, 1, each, each + 1, 10 * each).mapToInt(queue::countWithin))
+        .containsExactly(0, 0, 1, 1, 2, 3);
+  }
+
+  @Test
   void refusesUnproposedCommandsThatTimeOutSoon() {
     PendingProposal late = proposal(100);
     PendingProposal inTime = proposal(200);
     List.of(late, inTime).forEach(queue::enqueue);
 
-    queue.refuseUnproposed(150);
+    queue.refuseUnproposed(150, RefusedProposals.Cause.STATE_MACHINE_SLOW, "too slow");
 
     assertThat(reason(late)).isEqualTo(Reason.OVERLOADED);
     assertThat(refused.of(RefusedProposals.Cause.STATE_MACHINE_SLOW)).isOne();
@@ -236,7 +247,7 @@ class ProposalQueueTest {
     queue.waitForLeader(proposal(100));
 
     queue.retryWaiting();
-    queue.refuseUnproposed(150);
+    queue.refuseUnproposed(150, RefusedProposals.Cause.STATE_MACHINE_SLOW, "too slow");
 
     assertThat(queue.take(-1)).isEqualTo(urgent);
     assertThat(queue.isEmpty()).isTrue();

@@ -74,6 +74,11 @@ public final class ReplicaInspector {
     return group(member).clientAccess().get().orElseThrow().takesClients();
   }
 
+  /** What the member's node has refused. */
+  public static RefusedProposals refused(RaftServer member) {
+    return ((ReplicaContext) CONTEXT.get((LocalRaftServer) member)).events().refused();
+  }
+
   /** The snapshots of the member's node. */
   public static SnapshotStore snapshots(RaftServer member) {
     return ((ReplicaContext) CONTEXT.get((LocalRaftServer) member)).snapshots().store();
