@@ -156,8 +156,8 @@ func (l *loads) execute(line string) (string, error) {
 
 func (l *loads) runNeighbours(outstanding int, duration time.Duration) (result, error) {
 	if l.neighbours == nil {
-		if len(l.client.groups) < 2 {
-			return result{}, errors.New("neighbours need two groups")
+		if err := shareLeader(l.client); err != nil {
+			return result{}, err
 		}
 		quiet, err := dial(l.client.secure, l.client.all.Endpoints()...)
 		if err != nil {

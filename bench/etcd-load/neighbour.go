@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"time"
 )
@@ -22,6 +23,30 @@ func newNeighbours(busy, quiet store) *neighbours {
 	load := newWorkload(busy, 1)
 	load.keyPrefix = "busy-"
 	return &neighbours{load, &slot{store: quiet, group: 1, key: "quiet", value: make([]byte, valueBytes)}}
+}
+
+// shareLeader lets the server that leads the first group lead the second, too. Their entries then
+// use the same connections.
+func shareLeader(c *client) error {
+	if len(c.groups) < 2 {
+		return errors.New("neighbours need two groups")
+	}
+	servers := c.all.Endpoints()
+	wanted, err := findLeader(c.groups[0], c.all, servers)
+	if err != nil {
+		return err
+	}
+	current, err := findLeader(c.groups[1], c.all, servers)
+	if err != nil || current == wanted {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(c.groups[1], attemptTimeout)
+	defer cancel()
+	status, err := c.all.Status(ctx, servers[wanted])
+	if err == nil {
+		_, err = c.each[current].MoveLeader(ctx, status.Header.MemberId)
+	}
+	return err
 }
 
 // run returns the puts of the busy client, with the latencies of the quiet one.
