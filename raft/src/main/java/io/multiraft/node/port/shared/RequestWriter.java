@@ -94,6 +94,9 @@ final class RequestWriter {
     sent.writeGathered(channel);
     boolean full = !channel.isWritable();
     channel.flush();
+    if (!channel.isWritable()) {
+      waiting.saturated();
+    }
     if (mistakenForNuRaft) {
       channel.close(); // its hello was lost: repeat it on a new connection
     }

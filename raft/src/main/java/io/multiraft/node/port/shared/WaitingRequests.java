@@ -12,7 +12,7 @@ final class WaitingRequests {
   private final Lane entries;
 
   /** Their groups limit them. One that was refused and sent again would follow later ones. */
-  private final MpscQueue<Outbound> commands = new MpscQueue<>();
+  private final FairQueue commands = new FairQueue();
 
   /** How many more bytes of commands than of entries were taken in their turns. */
   private long commandsAheadBytes;
@@ -35,6 +35,12 @@ final class WaitingRequests {
 
   boolean isEmpty() {
     return bodiless.isEmpty() && entries.isEmpty() && commands.isEmpty();
+  }
+
+  /** The connection is saturated, so groups take turns until nothing waits any more. */
+  void saturated() {
+    entries.requests.takeTurns();
+    commands.takeTurns();
   }
 
   /** Returns the next request without a body, null if there is none. */
@@ -64,7 +70,7 @@ final class WaitingRequests {
   }
 
   private static final class Lane {
-    private final MpscQueue<Outbound> requests = new MpscQueue<>();
+    private final FairQueue requests = new FairQueue();
     private final AtomicLong bytes = new AtomicLong();
     private final long maxBytes;
 

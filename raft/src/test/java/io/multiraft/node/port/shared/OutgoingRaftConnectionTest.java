@@ -61,6 +61,7 @@ class OutgoingRaftConnectionTest {
   private static final int RETRY_MILLIS = 10;
   private static final int PING_CODE = 18;
   private static final int VOTE_CODE = 1;
+  private static final int SYNC_LOG_CODE = 10;
   private static final int APPEND_BYTES = 8 << 10;
 
   private final NodeRef peer = new NodeRef(2, new UUID(0, 2));
@@ -268,6 +269,21 @@ class OutgoingRaftConnectionTest {
 
   @Test
   void voteWaitsBehindFewEntriesForPeerThatReadsSlowly() throws Exception {
+    assertThat(bytesAheadOf(7, vote(), VOTE_CODE)).isLessThan(768 << 10);
+  }
+
+  @Test
+  void anotherGroupWaitsBehindFewEntriesForPeerThatReadsSlowly() throws Exception {
+    RequestFrame entries =
+        RequestFrame.legacy(MessageType.SYNC_LOG_REQUEST, 1, 2, 1, 0, 0, 0, append().entries());
+
+    assertThat(bytesAheadOf(8, entries, SYNC_LOG_CODE)).isLessThan(768 << 10);
+  }
+
+  /**
+   * Sends a request after many entries of group 7, and returns how many bytes of them precede it.
+   */
+  private int bytesAheadOf(int groupId, RequestFrame request, int typeCode) throws Exception {
     assumeTrue(Epoll.isAvailable());
     try (SocketTransport transport = new SocketTransport(1);
         PeerConnections connections =
@@ -278,14 +294,13 @@ class OutgoingRaftConnectionTest {
       String endpoint = "127.0.0.1:" + server.getLocalPort();
       try (Socket socket = acceptFullQueue(server, connections, endpoint)) {
         transport.nextLoop().submit(() -> {}).get(); // the buffers have been filled
-        connections.send(endpoint, Optional.of(peer), 7, vote(), new Once());
+        connections.send(endpoint, Optional.of(peer), groupId, request, new Once());
 
         int appendsBefore = 0;
-        while (readExtendedFrame(socket) != VOTE_CODE) {
+        while (readExtendedFrame(socket) != typeCode) {
           appendsBefore++;
         }
-
-        assertThat(appendsBefore * APPEND_BYTES).isLessThan(768 << 10);
+        return appendsBefore * APPEND_BYTES;
       }
     }
   }

@@ -6,9 +6,13 @@ import io.multiraft.node.raft.EntryType;
 import io.multiraft.node.raft.LogEntry;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class WaitingRequestsTest {
   private static final int MAX_BYTES = 1_000;
@@ -20,8 +24,15 @@ class WaitingRequestsTest {
   }
 
   private static Outbound request(MessageType type, LogEntry... entries) {
+    return request(0, type, entries);
+  }
+
+  private static Outbound request(int groupId, MessageType type, LogEntry... entries) {
     return new Outbound(
-        Optional.empty(), 0, RequestFrame.legacy(type, 1, 2, 1, 0, 0, 0, List.of(entries)), null);
+        Optional.empty(),
+        groupId,
+        RequestFrame.legacy(type, 1, 2, 1, 0, 0, 0, List.of(entries)),
+        null);
   }
 
   private static LogEntry entry(int bytes) {
@@ -65,5 +76,42 @@ class WaitingRequestsTest {
     }
 
     assertThat(order).hasToString("eceececc");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"APPEND_ENTRIES_REQUEST", "CLIENT_REQUEST"})
+  void groupsTakeTurnsOnlyOnASaturatedConnection(MessageType type) {
+    List<Outbound> sent = offer(type, 1, 1, 1, 2, 2);
+    waiting.saturated();
+    assertThat(waiting.poll()).isSameAs(sent.get(0));
+    Outbound late = offer(type, 3).get(0);
+
+    assertThat(pollAll()).containsExactly(sent.get(3), sent.get(1), late, sent.get(4), sent.get(2));
+    assertThat(offer(type, 1, 1, 2)).isEqualTo(pollAll());
+  }
+
+  @Test
+  void groupThatHadItsLastTurnGetsAnother() {
+    List<Outbound> sent = offer(MessageType.CLIENT_REQUEST, 1, 2, 2);
+    waiting.saturated();
+    waiting.poll();
+    Outbound again = offer(MessageType.CLIENT_REQUEST, 1).get(0);
+
+    assertThat(pollAll()).containsExactly(sent.get(1), again, sent.get(2));
+  }
+
+  private List<Outbound> offer(MessageType type, int... groupIds) {
+    List<Outbound> all =
+        IntStream.of(groupIds).mapToObj(id -> request(id, type, entry(1))).toList();
+    all.forEach(request -> assertThat(waiting.offer(request)).isTrue());
+    return all;
+  }
+
+  private List<Outbound> pollAll() {
+    List<Outbound> all = new ArrayList<>();
+    while (!waiting.isEmpty()) {
+      all.add(waiting.poll());
+    }
+    return all;
   }
 }
