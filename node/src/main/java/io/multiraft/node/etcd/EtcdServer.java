@@ -73,8 +73,8 @@ import java.util.stream.Stream;
  * <p>No thread blocks on a group: the response is built when the group's future completes, on the
  * connection's event loop if that takes microseconds, otherwise by a worker. Reads of many keys
  * have threads of their own, so that watches and leases do not wait for them. Connections take
- * turns on both ({@link FairExecutor}). {@link RequestMemoryLimit} bounds the memory of waiting
- * calls.
+ * turns on both ({@link FairExecutor}), and so do groups ({@link GroupExecutors}). {@link
+ * RequestMemoryLimit} bounds the memory of waiting calls.
  */
 public final class EtcdServer implements AutoCloseable {
   /** The etcd version reported to clients, whose API is supported. */
@@ -147,8 +147,10 @@ public final class EtcdServer implements AutoCloseable {
         Executors.newFixedThreadPool(
             passwordThreadCount, new DefaultThreadFactory("etcd-passwords", true));
     Passwords passwords = new Passwords(passwordThreads, passwordThreadCount);
+    GroupExecutors groupReaders = new GroupExecutors(readers, workerThreads, System::nanoTime);
     connectionRegistry =
-        new ConnectionRegistry(readBudget, () -> new FairExecutor(readers, workerThreads));
+        new ConnectionRegistry(
+            readBudget, () -> new ConnectionReads(readers, workerThreads, groupReaders));
     periodicTasks = new PeriodicChecks("etcd-timer", onFatal);
     UnaryCalls calls = new UnaryCalls(config.timeouts().requestMillis(), onFatal);
     LeaderWatchdog leaders = new LeaderWatchdog();

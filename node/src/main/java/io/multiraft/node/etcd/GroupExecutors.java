@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Lets groups take turns at the workers with their watches, locks and observers. One write or a
- * restart can wake thousands of these, on as many connections. Thread-safe.
+ * Lets groups take turns at some threads, for watches, locks and observers, or for long reads. One
+ * write or a restart can start thousands of these, on as many connections. Thread-safe.
  */
 final class GroupExecutors {
   /** With one task in each turn, all watches of a group would get as much as one connection. */

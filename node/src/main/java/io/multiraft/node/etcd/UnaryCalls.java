@@ -186,7 +186,9 @@ public final class UnaryCalls {
   }
 
   private static Executor readExecutor() {
-    return CallContext.UNREAD_RESPONSES.get().readExecutor();
+    Executor connection = CallContext.UNREAD_RESPONSES.get().readExecutor();
+    GroupEndpoint group = CallContext.GROUP.get();
+    return task -> connection.execute(new ConnectionReads.Read(group, task));
   }
 
   private static UnreadResponses.Call unread(StreamObserver<?> observer) {
