@@ -37,8 +37,8 @@ public interface RaftServer {
   /**
    * Replicates several commands as separate entries, in order unless the leader changes, tries to
    * hand over, or is unreachable for a moment. Only writes through other members can come in
-   * between, and not if this member leads. This is not a transaction: after a failure, some of them
-   * may have been written.
+   * between, and not if this member leads; {@link UrgentCommands} always can. This is not a
+   * transaction: after a failure, some of them may have been written.
    *
    * @param commands not copied, so do not modify them afterwards
    * @return the results in the order of the commands. If any command has an unknown outcome, fails

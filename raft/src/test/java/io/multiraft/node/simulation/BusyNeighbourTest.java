@@ -27,7 +27,7 @@ class BusyNeighbourTest {
   /** All outstanding writes take 210 ms on such a link. */
   private static final long BYTES_PER_SECOND = 20_000_000;
 
-  private final ThreeNodes nodes = new ThreeNodes(false, 64 << 20, TIMEOUT_MILLIS);
+  private final ThreeNodes nodes = new ThreeNodes(false, 64 << 20, TIMEOUT_MILLIS, 64 << 20);
   private final List<Long> acknowledged = new ArrayList<>();
   private final List<Reason> failures = new ArrayList<>();
   private final RaftServer busy;
@@ -114,6 +114,16 @@ class BusyNeighbourTest {
     }
     assertThat(writesIn(500)).as("of 152 that the link can take").isGreaterThan(140);
     assertThat(failures).isEmpty();
+  }
+
+  @Test
+  void busyGroupFillsALinkThatIsLongAndNarrow() {
+    nodes.network.limitBandwidth(BYTES_PER_SECOND);
+    nodes.network.weather(0, 20 * World.MILLI);
+    keepBusy();
+    pass(500);
+
+    assertThat(writesIn(1_000)).as("of 305 that the link can take").isGreaterThan(280);
   }
 
   @Test

@@ -66,6 +66,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   static final int LOOPS = 2;
   private static final int SEGMENT_BYTES = 16 << 10;
   static final long MAX_LOG_BYTES = 4 * SEGMENT_BYTES;
+  static final long MAX_PENDING_LOG_BYTES = 1 << 20;
   private static final long CACHE_BYTES = 512;
   private static final long RESERVE_BYTES = 1 << 20;
   private static final SnapshotConfig SNAPSHOTS =
@@ -98,6 +99,10 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
 
     default long maxLogBytes() {
       return MAX_LOG_BYTES;
+    }
+
+    default long maxPendingLogBytes() {
+      return MAX_PENDING_LOG_BYTES;
     }
 
     /** Whether a frame that a node sends is lost, and nothing else on its connection. */
@@ -616,7 +621,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
         new NodeLogConfig(
             identity,
             SEGMENT_BYTES,
-            Math.max(1 << 20, environment.maxLogBytes()),
+            environment.maxPendingLogBytes(),
             8 * CACHE_BYTES, // an eighth of it is for followers
             4 * CACHE_BYTES,
             environment.maxLogBytes(),

@@ -36,6 +36,7 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
 
   private final boolean statesOnDisk;
   private final long maxLogBytes;
+  private final long maxPendingLogBytes;
   private final int requestTimeoutMillis;
   private long lastValue;
 
@@ -52,6 +53,13 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
   }
 
   ThreeNodes(boolean statesOnDisk, long maxLogBytes, int requestTimeoutMillis) throws IOException {
+    this(statesOnDisk, maxLogBytes, requestTimeoutMillis, SimulatedNode.MAX_PENDING_LOG_BYTES);
+  }
+
+  ThreeNodes(
+      boolean statesOnDisk, long maxLogBytes, int requestTimeoutMillis, long maxPendingLogBytes)
+      throws IOException {
+    this.maxPendingLogBytes = maxPendingLogBytes;
     this.requestTimeoutMillis = requestTimeoutMillis;
     this.statesOnDisk = statesOnDisk;
     this.maxLogBytes = maxLogBytes;
@@ -155,6 +163,11 @@ final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener
   @Override
   public long maxLogBytes() {
     return maxLogBytes;
+  }
+
+  @Override
+  public long maxPendingLogBytes() {
+    return maxPendingLogBytes;
   }
 
   @Override

@@ -122,7 +122,7 @@ final class Leadership {
     }
     long firstIndex = nextIndex();
     state.append(firstIndex, inThisTerm(entries), List.of());
-    uncommitted.add(state.log().lastIndex(), bytes);
+    uncommitted.add(firstIndex, entries);
     previousProposalNanos = lastProposalNanos;
     lastProposalNanos = state.nowNanos();
     return new Proposal.Appended(firstIndex, state.term());
