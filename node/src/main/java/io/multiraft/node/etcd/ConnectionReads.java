@@ -21,11 +21,11 @@ final class ConnectionReads implements Executor {
   private volatile Executor turns;
 
   /**
-   * @param groups take turns at these threads
+   * @param threadCount at which the groups take turns
    */
-  ConnectionReads(Executor threads, int threadCount, GroupExecutors groups) {
+  ConnectionReads(GroupExecutors groups, int threadCount) {
     this.groups = groups;
-    this.turns = threads;
+    this.turns = groups.ofNoGroup();
     this.waiting = new FairExecutor(turn -> turns.execute(turn), threadCount);
   }
 

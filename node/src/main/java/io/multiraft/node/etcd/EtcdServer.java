@@ -149,8 +149,7 @@ public final class EtcdServer implements AutoCloseable {
     Passwords passwords = new Passwords(passwordThreads, passwordThreadCount);
     GroupExecutors groupReaders = new GroupExecutors(readers, workerThreads, System::nanoTime);
     connectionRegistry =
-        new ConnectionRegistry(
-            readBudget, () -> new ConnectionReads(readers, workerThreads, groupReaders));
+        new ConnectionRegistry(readBudget, () -> new ConnectionReads(groupReaders, workerThreads));
     periodicTasks = new PeriodicChecks("etcd-timer", onFatal);
     UnaryCalls calls = new UnaryCalls(config.timeouts().requestMillis(), onFatal);
     LeaderWatchdog leaders = new LeaderWatchdog();

@@ -20,15 +20,25 @@ final class GroupExecutors {
   private final LongSupplier nanoTime;
   private final int workerCount;
   private final Map<RaftServer, Executor> byGroup = new WeakHashMap<>();
+  private final Executor ofNoGroup;
 
   GroupExecutors(Executor workers, int workerCount, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.workers = workers;
     this.workerCount = workerCount;
+    this.ofNoGroup = newExecutor();
+  }
+
+  /** Everything else, such as forwarded calls, counts as one group. */
+  Executor ofNoGroup() {
+    return ofNoGroup;
   }
 
   synchronized Executor of(GroupEndpoint group) {
-    return byGroup.computeIfAbsent(
-        group.server(), server -> new FairExecutor(workers, workerCount, SLICE_NANOS, nanoTime));
+    return byGroup.computeIfAbsent(group.server(), server -> newExecutor());
+  }
+
+  private Executor newExecutor() {
+    return new FairExecutor(workers, workerCount, SLICE_NANOS, nanoTime);
   }
 }

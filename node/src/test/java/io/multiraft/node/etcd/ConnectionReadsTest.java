@@ -19,7 +19,7 @@ class ConnectionReadsTest {
       new GroupExecutors(thread::add, 1, () -> done.size() * GroupExecutors.SLICE_NANOS);
 
   private ConnectionReads connect() {
-    return new ConnectionReads(thread::add, 1, groups);
+    return new ConnectionReads(groups, 1);
   }
 
   private void read(ConnectionReads connection, GroupEndpoint group, String... names) {
@@ -46,12 +46,19 @@ class ConnectionReadsTest {
   }
 
   @Test
+  void connectionsThatOnlyForwardCountAsOneGroup() {
+    connect().execute(() -> done.add("f1"));
+    connect().execute(() -> done.add("f2"));
+    read(connect(), quiet, "q1");
+
+    assertThat(work()).containsExactly("f1", "q1", "f2");
+  }
+
+  @Test
   void otherTasksUseTheTurnsOfTheLastGroup() {
     ConnectionReads first = connect();
-    first.execute(() -> done.add("without a group"));
     read(first, busy, "a1");
-    assertThat(work()).containsExactly("without a group", "a1");
-    done.clear();
+    work().clear();
 
     read(connect(), busy, "b1");
     first.execute(() -> done.add("a1 again"));
