@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
@@ -217,6 +218,9 @@ func (c *client) compact() error {
 		}
 		c.compacted[group] = response.Header.Revision
 		_, err = c.all.Compact(c.groups[group], c.compacted[group], clientv3.WithCompactPhysical())
+		if errors.Is(err, rpctypes.ErrCompacted) {
+			return nil // etcd has one store for all groups
+		}
 		return err
 	})
 }
