@@ -172,7 +172,7 @@ class BusyNeighbourTest {
     long before = ReplicaInspector.core(busy).commitIndex();
 
     writeAtOnce();
-    pass(100);
+    pass(10); // less than the interval at which held-back writes are looked at anyway
 
     assertThat(acknowledged).isEmpty();
     assertThat(ReplicaInspector.core(busy).commitIndex()).isEqualTo(before + OUTSTANDING);
