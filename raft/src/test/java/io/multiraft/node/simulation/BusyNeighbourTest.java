@@ -35,7 +35,7 @@ class BusyNeighbourTest {
   private long lastValue;
 
   BusyNeighbourTest() throws IOException {
-    nodes.leadGroupsOnFirstNode(2);
+    nodes.leadGroupsOnFirstNode(3);
     busy = nodes.member(1);
     quiet = nodes.nodes.get(1).groups().byId(2).orElseThrow();
     writeQuietly();
@@ -205,6 +205,25 @@ class BusyNeighbourTest {
         .isEqualTo(failures.size())
         .isEqualTo(8 * OUTSTANDING - acknowledged.size());
     assertThat(applied()).isEqualTo(acknowledged).isSortedAccordingTo(Comparator.reverseOrder());
+  }
+
+  @Test
+  void busyGroupsShareOneLimitForWhatTheyHoldBack() {
+    nodes.network.limitBandwidth(BYTES_PER_SECOND);
+    RaftServer alsoBusy = nodes.nodes.get(1).groups().byId(3).orElseThrow();
+    for (int i = 0; i < 600; i++) {
+      writeLarge();
+      alsoBusy.append(Arrays.copyOf(new Command(0, --lastValue).encode(), COMMAND_BYTES));
+    }
+    pass(2);
+
+    assertThat(writeLarge()).isCompletedExceptionally();
+    assertThat(failures).containsExactly(Reason.OVERLOADED);
+    writeQuietly();
+
+    nodes.nodes.get(1).groups().remove(3, "uid-3", OptionalInt.empty());
+    pass(20);
+    assertThat(writeLarge()).isNotDone();
   }
 
   @Test

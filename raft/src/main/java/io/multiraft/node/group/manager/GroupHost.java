@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -181,6 +182,7 @@ public final class GroupHost implements AutoCloseable {
             pools,
             SnapshotResources.of(config.snapshots(), disk.snapshots(), snapshotPeers, pools),
             new TailReads(pools.logReads()),
+            new AtomicLong(),
             new ChangeFeed(),
             events);
     manager = new GroupManager(recovered, peering.dispatcher(), tombstones, context, loops, random);

@@ -68,6 +68,9 @@ final class Proposer implements ForwardedProposal.Listener {
   /** Null unless this member has lately been a busy leader beside other groups. */
   private CommitWindow commitWindow;
 
+  /** This group's part of {@link ReplicaContext#heldBackBytes}. */
+  private volatile long heldBackBytes;
+
   /** Null while there are none. */
   private UnansweredForwards unanswered;
 
@@ -162,7 +165,7 @@ final class Proposer implements ForwardedProposal.Listener {
     }
     long maxQueuedBytes = context.limits().maxQueuedBytes() + (urgent ? URGENT_EXTRA_BYTES : 0);
     boolean full = pending.add(commands.size(), bytes) > maxQueuedBytes;
-    if (full || (!urgent && context.log().overloaded())) {
+    if (full || (!urgent && isLogOverloaded())) {
       pending.remove(commands.size(), bytes);
       Cause cause = full ? Cause.QUEUE_FULL : Cause.LOG_OVERLOADED;
       return refuse(cause, Reason.OVERLOADED, "too many pending writes in " + group);
@@ -179,7 +182,20 @@ final class Proposer implements ForwardedProposal.Listener {
   boolean hasRoom() {
     return pending.bytes() < context.limits().maxQueuedBytes() / ROOM_SHARES
         && pending.commands() < windowEntries()
-        && !context.log().overloaded();
+        && !isLogOverloaded();
+  }
+
+  /** What is held back never reaches the log's own limit, so it needs one for the whole node. */
+  private boolean isLogOverloaded() {
+    return context.log().overloaded()
+        || (heldBackBytes > 0 && context.heldBackBytes().get() > context.limits().maxQueuedBytes());
+  }
+
+  private void setHeldBackBytes(long bytes) {
+    if (bytes != heldBackBytes) {
+      context.heldBackBytes().addAndGet(bytes - heldBackBytes);
+      heldBackBytes = bytes;
+    }
   }
 
   private long windowNanos() {
@@ -275,6 +291,7 @@ final class Proposer implements ForwardedProposal.Listener {
     }
     List<PendingProposal> gathered = refuseOtherTerms(queue.take(room));
     holdsBack = queue.hasUnproposed();
+    setHeldBackBytes(holdsBack && commitWindow != null ? pending.bytes() : 0);
     if (gathered.isEmpty()) {
       return;
     }
@@ -438,6 +455,7 @@ final class Proposer implements ForwardedProposal.Listener {
 
   void stop(String why) {
     queue.stop(why);
+    setHeldBackBytes(0);
     if (unanswered != null) {
       unanswered.stop();
     }

@@ -6,6 +6,7 @@ import io.multiraft.node.group.loop.WorkerPools;
 import io.multiraft.node.group.snapshot.SnapshotResources;
 import io.multiraft.node.log.NodeLog;
 import io.multiraft.node.raft.NodeRef;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Shared by all replicas of a node.
@@ -18,6 +19,7 @@ import io.multiraft.node.raft.NodeRef;
  * @param pools run what would block an event loop
  * @param snapshots resources shared by all snapshots
  * @param tailReads shared by all rewrites of log tails
+ * @param heldBackBytes pending in all groups that wait for their {@link CommitWindow}
  * @param feed publishes status changes
  * @param events counts what happens to all replicas
  */
@@ -30,5 +32,6 @@ public record ReplicaContext(
     WorkerPools pools,
     SnapshotResources snapshots,
     TailReads tailReads,
+    AtomicLong heldBackBytes,
     ChangeFeed feed,
     ReplicaEvents events) {}
