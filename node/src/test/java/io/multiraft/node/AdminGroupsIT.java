@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -44,25 +43,15 @@ class AdminGroupsIT {
 
   @BeforeEach
   void start() throws Exception {
-    cluster = new TestCluster(directory, 4, PortService.ADMIN_API);
+    cluster = TestCluster.withStableLeaders(directory, 4, PortService.ADMIN_API);
     cluster.addGroup(GROUP, three());
     leader = cluster.awaitLeader(GROUP);
     follower = leader % 3 + 1;
     write("a");
   }
 
-  /** Retries, since the leader may change on a busy machine; duplicate writes do no harm here. */
   private void write(String command) throws Exception {
-    for (int tries = 1; ; tries++) {
-      try {
-        cluster.member(leader, GROUP).append(command.getBytes(UTF_8)).get(30, TimeUnit.SECONDS);
-        return;
-      } catch (ExecutionException e) {
-        if (!(e.getCause() instanceof RaftException) || tries == 20) {
-          throw e;
-        }
-      }
-    }
+    cluster.member(leader, GROUP).append(command.getBytes(UTF_8)).get(30, TimeUnit.SECONDS);
   }
 
   @AfterEach
@@ -87,31 +76,8 @@ class AdminGroupsIT {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  /** Calls the current leader, which may change on a busy machine and then needs a moment. */
-  private HttpResponse<String> askLeader(Asking asking) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    HttpResponse<String> answer;
-    do {
-      answer = asking.ask(Math.max(1, cluster.leaderNow(GROUP)));
-    } while (Stream.of("not-leader", "leader-not-ready").anyMatch(answer.body()::contains)
-        && System.nanoTime() - deadline < 0);
-    return answer;
-  }
-
-  private interface Asking {
-    HttpResponse<String> ask(int node) throws Exception;
-  }
-
-  private HttpResponse<String> postToLeader(String path, String body) throws Exception {
-    return askLeader(node -> post(node, path, body));
-  }
-
-  private HttpResponse<String> deleteAtLeader(String path) throws Exception {
-    return askLeader(node -> delete(node, path));
-  }
-
   private long configurationIndex() throws Exception {
-    return group(cluster.awaitLeader(GROUP)).get("configurationIndex").asLong();
+    return group(leader).get("configurationIndex").asLong();
   }
 
   private HttpResponse<String> delete(int node, String path) throws Exception {
@@ -158,29 +124,24 @@ class AdminGroupsIT {
   @Test
   void followerNamesLeader() throws Exception {
     HttpResponse<String> answer = post(follower, "/members", add(4, 0));
-    if (answer.statusCode() == 200) {
-      return; // it has become the leader meanwhile
-    }
-    JsonNode problem = JSON.readTree(answer.body());
-    if (problem.get("type").asText().equals("urn:multiraft:not-leader")) {
-      assertThat(problem.get("leader").get("nodeId").asInt()).isBetween(1, 3);
-      assertThat(problem.get("leader").get("nodeId").asInt()).isNotEqualTo(follower);
-      assertThat(problem.get("leader").get("address").asText()).startsWith("127.0.0.1:");
-    } else {
-      assertProblem(answer, 409, "stale-configuration");
-    }
+
+    assertProblem(answer, 409, "not-leader");
+    JsonNode named = JSON.readTree(answer.body()).get("leader");
+    assertThat(named.get("nodeId").asInt()).isEqualTo(leader);
+    assertThat(named.get("address").asText())
+        .isEqualTo("127.0.0.1:" + cluster.address(leader).getPort());
   }
 
   @Test
   void transferFailsIfAnotherMemberBecomesLeader() throws Exception {
     cluster.stop(follower);
     String body = "{\"uid\": \"uid-1\", \"serverId\": " + follower + "}";
-    FutureTask<HttpResponse<String>> answer = new FutureTask<>(() -> postToLeader("/leader", body));
+    FutureTask<HttpResponse<String>> answer = new FutureTask<>(() -> post(leader, "/leader", body));
     new Thread(answer).start();
     Awaitility.await("the transfer")
         .pollInterval(Duration.ofMillis(5))
         .atMost(Duration.ofSeconds(60))
-        .until(() -> answer.isDone() || isTransferring(cluster.awaitLeader(GROUP)));
+        .until(() -> answer.isDone() || isTransferring(leader));
     cluster.handOver(GROUP, follower % 3 + 1);
     assertProblem(answer.get(60, TimeUnit.SECONDS), 503, "transfer-failed");
   }
@@ -197,34 +158,36 @@ class AdminGroupsIT {
   @Test
   void changesMembersIfConfigurationIndexMatches() throws Exception {
     long index = configurationIndex();
-    assertProblem(postToLeader("/members", add(4, index + 70)), 409, "stale-configuration");
-    assertProblem(postToLeader("/members", add(2, configurationIndex())), 409, "server-id-used");
+    assertProblem(post(leader, "/members", add(4, index + 70)), 409, "stale-configuration");
+    assertProblem(post(leader, "/members", add(2, configurationIndex())), 409, "server-id-used");
 
     String adding = add(4, configurationIndex());
     cluster.join(4, GROUP, 4, three());
-    HttpResponse<String> added = postToLeader("/members", adding);
+    HttpResponse<String> added = post(leader, "/members", adding);
     assertThat(added.statusCode()).as(added.body()).isEqualTo(200);
     assertThat(JSON.readTree(added.body()).get("members")).hasSize(4);
-    assertThat(postToLeader("/members", add(4, index)).statusCode())
+    assertThat(post(leader, "/members", add(4, index)).statusCode())
         .as("the same again, whatever index it expects")
         .isEqualTo(200);
     cluster.change(GROUP, new io.multiraft.node.raft.MembershipChange.Promote(4));
-    assertThat(group(cluster.awaitLeader(GROUP)).get("progress")).hasSize(3);
+    assertThat(group(leader).get("progress")).hasSize(3);
 
     String path = "/members/4?uid=uid-1&configurationIndex=" + configurationIndex();
-    assertProblem(deleteAtLeader(path.replace("uid-1", "other")), 409, "other-uid");
-    HttpResponse<String> removed = deleteAtLeader(path);
+    assertProblem(delete(leader, path.replace("uid-1", "other")), 409, "other-uid");
+    HttpResponse<String> removed = delete(leader, path);
     assertThat(removed.statusCode()).as(removed.body()).isEqualTo(200);
     assertThat(JSON.readTree(removed.body()).get("members")).hasSize(3);
-    assertThat(deleteAtLeader(path).statusCode()).as("gone already").isEqualTo(200);
+    assertThat(delete(leader, path).statusCode()).as("gone already").isEqualTo(200);
   }
 
   @Test
   void errorsNameInvalidFields() throws Exception {
-    assertProblem(postToLeader("/members", "{\"uid\": \"uid-1\"}"), 400, "bad-request");
+    assertProblem(post(leader, "/members", "{\"uid\": \"uid-1\"}"), 400, "bad-request");
     assertProblem(
-        postToLeader(
-            "/members", "{\"uid\": \"uid-1\", \"configurationIndex\": 1, \"change\": \"promote\"}"),
+        post(
+            leader,
+            "/members",
+            "{\"uid\": \"uid-1\", \"configurationIndex\": 1, \"change\": \"promote\"}"),
         400,
         "bad-request");
     assertProblem(

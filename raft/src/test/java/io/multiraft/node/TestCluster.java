@@ -38,7 +38,10 @@ import org.awaitility.Awaitility;
 public final class TestCluster implements AutoCloseable {
   static final String TOKEN = "test-token";
 
+  private static final int ELECTION_TIMEOUT_MILLIS = 500;
+
   private final Path directory;
+  private final int electionTimeoutMillis;
   private final SnapshotConfig snapshots;
   private final PortLimits limits;
   private final StateMachineFactory stateMachines;
@@ -71,7 +74,20 @@ public final class TestCluster implements AutoCloseable {
       StateMachineFactory stateMachines,
       PortService... services)
       throws IOException {
+    this(directory, size, ELECTION_TIMEOUT_MILLIS, snapshots, limits, stateMachines, services);
+  }
+
+  private TestCluster(
+      Path directory,
+      int size,
+      int electionTimeoutMillis,
+      SnapshotConfig snapshots,
+      PortLimits limits,
+      StateMachineFactory stateMachines,
+      PortService... services)
+      throws IOException {
     this.directory = directory;
+    this.electionTimeoutMillis = electionTimeoutMillis;
     this.snapshots = snapshots;
     this.limits = limits;
     this.stateMachines = stateMachines;
@@ -81,6 +97,19 @@ public final class TestCluster implements AutoCloseable {
       ports.put(id, FreePorts.next());
       start(id);
     }
+  }
+
+  /** For tests that an election would fail. With the usual timeout, a busy machine causes some. */
+  static TestCluster withStableLeaders(Path directory, int size, PortService... services)
+      throws IOException {
+    return new TestCluster(
+        directory,
+        size,
+        10_000,
+        SnapshotConfig.DEFAULT,
+        PortLimits.DEFAULT,
+        groupId -> new CounterMachine(),
+        services);
   }
 
   public void start(int id) throws IOException {
@@ -97,7 +126,7 @@ public final class TestCluster implements AutoCloseable {
             TrustedProxies.NONE,
             true,
             Optional.empty(),
-            500,
+            electionTimeoutMillis,
             50,
             10_000,
             10_000,
