@@ -16,9 +16,9 @@ final class RecentWriters {
   /** When a group other than the last one wrote. */
   private long otherNanos;
 
-  /** Notes the groups that append entries with these writes. */
+  /** Notes the groups that append entries with these writes. Two at one time are enough. */
   synchronized void wrote(List<StagedWrite> writes, long nowNanos) {
-    for (int i = 0; i < writes.size(); i++) {
+    for (int i = 0; i < writes.size() && (known < 2 || otherNanos != nowNanos); i++) {
       if (writes.get(i) instanceof StagedEntries entries && !entries.rewritesTail()) {
         if (known == 0 || entries.groupId() != lastGroupId) {
           known = Math.min(2, known + 1);

@@ -45,6 +45,19 @@ class RecentWritersTest {
   }
 
   @Test
+  void everyGroupOfABatchHasANeighbour() {
+    for (long now : new long[] {0, 2 * RECENT_NANOS}) {
+      writers.wrote(
+          List.of(entries(1, false), entries(1, false), entries(2, false), entries(3, false)), now);
+
+      for (int group = 1; group <= 3; group++) {
+        assertThat(writers.hasOtherThan(group, now + RECENT_NANOS - 1)).isTrue();
+        assertThat(writers.hasOtherThan(group, now + RECENT_NANOS)).isFalse();
+      }
+    }
+  }
+
+  @Test
   void rewrittenTailsAndOtherRecordsDoNotCount() {
     StagedWrite removal = StagedWrite.Lifecycle.of(new LifecycleRecord.GroupRemoved(3, "uid"));
     writers.wrote(List.of(entries(2, true), removal), 0);
