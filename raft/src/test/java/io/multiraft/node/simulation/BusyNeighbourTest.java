@@ -9,7 +9,6 @@ import io.multiraft.node.group.replica.RefusedProposals.Cause;
 import io.multiraft.node.group.replica.ReplicaInspector;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
@@ -61,7 +60,7 @@ class BusyNeighbourTest {
 
   private CompletableFuture<byte[]> writeLarge() {
     long value = --lastValue;
-    return busy.append(Arrays.copyOf(new Command(0, value).encode(), COMMAND_BYTES))
+    return busy.append(new Command(0, value).encode(COMMAND_BYTES))
         .whenComplete(
             (result, failure) -> {
               if (failure == null) {
@@ -213,7 +212,7 @@ class BusyNeighbourTest {
     RaftServer alsoBusy = nodes.nodes.get(1).groups().byId(3).orElseThrow();
     for (int i = 0; i < 600; i++) {
       writeLarge();
-      alsoBusy.append(Arrays.copyOf(new Command(0, --lastValue).encode(), COMMAND_BYTES));
+      alsoBusy.append(new Command(0, --lastValue).encode(COMMAND_BYTES));
     }
     pass(2);
 

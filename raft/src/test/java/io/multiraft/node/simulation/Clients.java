@@ -10,7 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Clients that read and write registers, one operation at a time each, and record the results. */
+/**
+ * Clients that read and write registers, mostly one operation at a time, and record the results.
+ */
 final class Clients {
   private static final long THINK_NANOS = 60 * World.MILLI;
   private static final double READS = 0.35;
@@ -19,6 +21,10 @@ final class Clients {
   private static final long REST_NANOS = 1_500 * World.MILLI;
 
   private static final double RESTS = 0.02;
+
+  private static final double BURSTS = 0.03;
+  private static final int BURST_WRITES = 12;
+  private static final int BURST_COMMAND_BYTES = 64 << 10;
 
   private final World world;
   private final Counts counts;
@@ -54,9 +60,19 @@ final class Clients {
       start(group);
     } else if (world.chance(READS)) {
       new Read(group, node.get(), () -> start(group)).begin();
+    } else if (world.hasBursts() && world.chance(BURSTS)) {
+      burst(group, node.get());
     } else {
-      new Write(group, node.get(), () -> start(group)).begin();
+      new Write(group, node.get(), Command.BYTES, () -> start(group)).begin();
     }
+  }
+
+  /** The client goes on after the last of these writes. */
+  private void burst(SimulatedGroup group, SimulatedNode node) {
+    for (int i = 1; i < BURST_WRITES; i++) {
+      new Write(group, node, BURST_COMMAND_BYTES, () -> {}).begin();
+    }
+    new Write(group, node, BURST_COMMAND_BYTES, () -> start(group)).begin();
   }
 
   /** Prefers the node of the leader. */
@@ -124,15 +140,17 @@ final class Clients {
 
   private final class Write extends Operation {
     private final Command command = new Command(key, ++lastValue);
+    private final int bytes;
 
-    Write(SimulatedGroup group, SimulatedNode node, Runnable then) {
+    Write(SimulatedGroup group, SimulatedNode node, int bytes, Runnable then) {
       super(group, node, then);
+      this.bytes = bytes;
     }
 
     @Override
     void ask(RaftServer member) {
       world.trace(node.id(), () -> "group " + group.id() + " is asked for " + command);
-      CompletableFuture<byte[]> result = member.append(command.encode());
+      CompletableFuture<byte[]> result = member.append(command.encode(bytes));
       result.whenComplete(
           (index, failure) -> {
             if (settle()) {

@@ -8,8 +8,15 @@ import java.nio.ByteBuffer;
  * @param value at the same time the number of the write
  */
 record Command(int key, long value) {
+  static final int BYTES = 12;
+
   byte[] encode() {
-    return ByteBuffer.allocate(12).putInt(key).putLong(value).array();
+    return encode(BYTES);
+  }
+
+  /** Pads it to this size. */
+  byte[] encode(int bytes) {
+    return ByteBuffer.allocate(bytes).putInt(key).putLong(value).array();
   }
 
   static Command decode(byte[] payload) {

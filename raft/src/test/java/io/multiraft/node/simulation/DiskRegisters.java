@@ -21,7 +21,7 @@ final class DiskRegisters extends Registers implements OnDiskStateMachine {
   private static final String RESTORED = "restored";
   private static final String BATCHES = "batches";
   private static final int HEADER_BYTES = 16;
-  private static final int COMMAND_BYTES = 20;
+  private static final int COMMAND_BYTES = Long.BYTES + Command.BYTES;
 
   private final FileLayer files;
   private final LongConsumer opened;
@@ -100,7 +100,7 @@ final class DiskRegisters extends Registers implements OnDiskStateMachine {
     ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + batch.size() * COMMAND_BYTES);
     out.putInt(batch.size()).position(HEADER_BYTES);
     for (CommittedEntry entry : batch) {
-      out.putLong(entry.index()).put(entry.payload());
+      out.putLong(entry.index()).put(entry.payload(), 0, Command.BYTES);
     }
     out.flip();
     checksum = checksum(out);

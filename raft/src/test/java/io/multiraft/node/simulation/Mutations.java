@@ -110,6 +110,17 @@ final class Mutations {
               "index",
               StatesOnDisk.class),
           new Mutation(
+              "writes that were held back count as such for ever",
+              "group/replica/Proposer",
+              "? pending.bytes() : 0);",
+              "? pending.bytes() : heldBackBytes);",
+              Bursts.class),
+          new Mutation(
+              "writes to a member that stops wait for ever",
+              "group/replica/Proposer",
+              "    queue.stop(why);",
+              ""),
+          new Mutation(
               "the nonces of boots are not compared",
               "group/quiesce/StaleDiskGuard",
               "|| last.nonce() != known.bootNonce()) {",

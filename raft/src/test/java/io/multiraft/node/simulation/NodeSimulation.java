@@ -113,7 +113,7 @@ final class NodeSimulation
         "calm",
         CALM_NANOS,
         () -> groups.values().stream().filter(this::mustWork).allMatch(this::agrees));
-    nodes.values().forEach(SimulatedNode::failWaiters);
+    runUntil("waiting", CALM_NANOS, () -> nodes.values().stream().noneMatch(SimulatedNode::owes));
     groups.values().forEach(this::checkHistories);
     countRefusals();
   }

@@ -64,6 +64,8 @@ enum Rule {
   WRITE_COMMITTED,
   WRITE_FAILED_SURELY,
   WRITE_UNKNOWN,
+  /** A busy leader has made room for other groups. */
+  WRITE_HELD_BACK,
   READ_DONE,
   READ_BY_FOLLOWER,
   LEADER_CHANGED,

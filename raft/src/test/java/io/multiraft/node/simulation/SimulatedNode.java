@@ -696,11 +696,13 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     }
   }
 
-  /** What is still waited for is not known: the world ends. */
-  void failWaiters() {
-    if (process != null) {
-      List.copyOf(process.waiters).forEach(Waiter::processGone);
-    }
+  /** Whether a caller still waits for an answer, or a write still counts as held back. */
+  boolean owes() {
+    return process != null
+        && (!process.waiters.isEmpty()
+            || groups().statuses().stream()
+                .flatMap(status -> groups().byId(status.groupId()).stream())
+                .anyMatch(member -> ReplicaInspector.heldBackBytes(member) != 0));
   }
 
   /** What touched the disk may have been the moment at which the power went. */
@@ -748,6 +750,9 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
           id,
           machine.lastIndex(),
           durableIndex);
+    }
+    if (ReplicaInspector.heldBackBytes(member) > 0) {
+      environment.counts().add(Rule.WRITE_HELD_BACK);
     }
     environment.invariants().check(id, life, member);
   }

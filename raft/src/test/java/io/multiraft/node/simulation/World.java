@@ -26,6 +26,7 @@ final class World {
   private final boolean trustsClocks;
   private final boolean hasStatesOnDisk;
   private final boolean damagesStates;
+  private final boolean hasBursts;
   private final Consumer<String> traceSink;
   private long nowNanos;
   private long lastNumber;
@@ -40,6 +41,7 @@ final class World {
     this.trustsClocks = seed % 4 == 3;
     this.hasStatesOnDisk = seed % StatesOnDisk.EVERY == 0;
     this.damagesStates = seed % (StatesOnDisk.EVERY / 2) == 0;
+    this.hasBursts = seed % Bursts.EVERY == Bursts.EVERY - 1;
     this.traceSink = trace;
   }
 
@@ -110,6 +112,11 @@ final class World {
   /** Whether snapshots are damaged, and states on disk lost. */
   boolean damagesStates() {
     return damagesStates;
+  }
+
+  /** Whether clients now and then start many large writes at once. */
+  boolean hasBursts() {
+    return hasBursts;
   }
 
   /** A fact becomes part of what two runs of a seed must have in common. */

@@ -79,6 +79,11 @@ public final class ReplicaInspector {
     return ((ReplicaContext) CONTEXT.get((LocalRaftServer) member)).events().refused();
   }
 
+  /** What the leaders of the member's node hold back for the sake of other groups. */
+  public static long heldBackBytes(RaftServer member) {
+    return ((ReplicaContext) CONTEXT.get((LocalRaftServer) member)).heldBackBytes().get();
+  }
+
   /** The snapshots of the member's node. */
   public static SnapshotStore snapshots(RaftServer member) {
     return ((ReplicaContext) CONTEXT.get((LocalRaftServer) member)).snapshots().store();
