@@ -27,8 +27,10 @@ final class FairQueue {
   /** Groups take turns with one request each, until the queue is empty. */
   void takeTurns() {
     for (Outbound request = added.poll(); request != null; request = added.poll()) {
-      Queue<Outbound> group = byGroup.computeIfAbsent(request.groupId(), id -> new ArrayDeque<>(1));
-      if (group.isEmpty()) {
+      Queue<Outbound> group = byGroup.get(request.groupId());
+      if (group == null) {
+        group = new ArrayDeque<>(1);
+        byGroup.put(request.groupId(), group);
         turns.add(group);
       }
       group.add(request);
