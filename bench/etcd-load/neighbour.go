@@ -52,19 +52,18 @@ func shareLeader(c *client) error {
 // run returns the puts of the busy client, with the latencies of the quiet one.
 func (n *neighbours) run(outstanding, bytes int, duration time.Duration) (result, error) {
 	n.busy.valueBytes = bytes
-	var busy result
-	var err error
-	var quiet result
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		busy, err = n.busy.run(put, outstanding, duration)
-	}()
-	quiet, wrong := repeat(time.Now(), duration, quietPause, func() error { return n.quiet.write(put) })
-	<-done
+	var busy, quiet result
+	err := inParallel(2, func(client int) (err error) {
+		if client == 0 {
+			busy, err = n.busy.run(put, outstanding, duration)
+		} else {
+			quiet, err = repeat(time.Now(), duration, quietPause, func() error { return n.quiet.write(put) })
+		}
+		return err
+	})
 	busy.latencies = quiet.latencies
 	busy.addFailures(quiet)
-	return busy, errors.Join(err, wrong)
+	return busy, err
 }
 
 func (n *neighbours) allSlots() []*slot {

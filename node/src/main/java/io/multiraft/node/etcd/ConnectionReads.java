@@ -25,7 +25,7 @@ final class ConnectionReads implements Executor {
    */
   ConnectionReads(GroupExecutors groups, int threadCount) {
     this.groups = groups;
-    this.turns = groups.ofNoGroup();
+    this.turns = groups.withoutGroup();
     this.waiting = new FairExecutor(turn -> turns.execute(turn), threadCount);
   }
 

@@ -20,18 +20,18 @@ final class GroupExecutors {
   private final LongSupplier nanoTime;
   private final int workerCount;
   private final Map<RaftServer, Executor> byGroup = new WeakHashMap<>();
-  private final Executor ofNoGroup;
+  private final Executor withoutGroup;
 
   GroupExecutors(Executor workers, int workerCount, LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     this.workers = workers;
     this.workerCount = workerCount;
-    this.ofNoGroup = newExecutor();
+    this.withoutGroup = newExecutor();
   }
 
   /** Everything else, such as forwarded calls, counts as one group. */
-  Executor ofNoGroup() {
-    return ofNoGroup;
+  Executor withoutGroup() {
+    return withoutGroup;
   }
 
   synchronized Executor of(GroupEndpoint group) {
