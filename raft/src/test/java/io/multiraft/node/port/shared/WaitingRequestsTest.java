@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WaitingRequestsTest {
   private static final int MAX_BYTES = 1_000;
 
+  private static final int SMALL_BYTES = 10 << 10;
+  private static final int LARGE_BYTES = 25 << 10;
+
   private final WaitingRequests waiting = new WaitingRequests(MAX_BYTES);
 
   private static Outbound request(int bytes) {
@@ -100,9 +103,48 @@ class WaitingRequestsTest {
     assertThat(pollAll()).containsExactly(sent.get(1), again, sent.get(2));
   }
 
+  @Test
+  void smallRequestOvertakesTheLargeOnesOfOtherGroups() {
+    List<Outbound> large = commands(LARGE_BYTES, 1, 2, 3);
+    waiting.saturated();
+    waiting.poll();
+    Outbound small = commands(SMALL_BYTES, 4).get(0);
+
+    assertThat(pollAll()).containsExactly(small, large.get(1), large.get(2));
+  }
+
+  @Test
+  void smallRequestsLeaveHalfOfTheBytesToLargeOnes() {
+    commands(SMALL_BYTES, 1, 2, 3, 4, 5, 6, 7, 8);
+    commands(LARGE_BYTES, 21, 22, 23);
+    waiting.saturated();
+
+    assertThat(pollAll())
+        .map(Outbound::groupId)
+        .containsExactly(21, 1, 2, 3, 22, 4, 5, 6, 23, 7, 8);
+  }
+
+  @Test
+  void groupKeepsItsOrderAndLinesUpByItsNextRequest() {
+    Outbound first = commands(LARGE_BYTES, 1).get(0);
+    List<Outbound> others = commands(LARGE_BYTES, 2, 3);
+    Outbound second = commands(SMALL_BYTES, 1).get(0);
+    Outbound third = commands(LARGE_BYTES, 1).get(0);
+    waiting.saturated();
+
+    assertThat(pollAll()).containsExactly(first, second, others.get(0), others.get(1), third);
+  }
+
+  private List<Outbound> commands(int bytes, int... groupIds) {
+    return offer(MessageType.CLIENT_REQUEST, entry(bytes), groupIds);
+  }
+
   private List<Outbound> offer(MessageType type, int... groupIds) {
-    List<Outbound> all =
-        IntStream.of(groupIds).mapToObj(id -> request(id, type, entry(1))).toList();
+    return offer(type, entry(1), groupIds);
+  }
+
+  private List<Outbound> offer(MessageType type, LogEntry entry, int... groupIds) {
+    List<Outbound> all = IntStream.of(groupIds).mapToObj(id -> request(id, type, entry)).toList();
     all.forEach(request -> assertThat(waiting.offer(request)).isTrue());
     return all;
   }
