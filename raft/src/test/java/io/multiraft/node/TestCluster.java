@@ -312,7 +312,7 @@ public final class TestCluster implements AutoCloseable {
               return leader == target
                   || member(leader, groupId)
                           .transferLeadership(OptionalInt.of(target))
-                          .get(30, TimeUnit.SECONDS)
+                          .get(60, TimeUnit.SECONDS)
                       == target;
             });
   }

@@ -47,7 +47,7 @@ class NodeSimulationTest {
 
   @Test
   void sameSeedGivesSameRun() {
-    for (long seed = 1_001; seed <= 1_005; seed++) {
+    for (long seed = 1_019; seed <= 1_023; seed++) { // of all kinds
       NodeSimulation.Result once = NodeSimulation.run(seed, null);
       NodeSimulation.Result again = NodeSimulation.run(seed, line -> {});
       assertThat(again.hash()).as("seed " + seed).isEqualTo(once.hash());

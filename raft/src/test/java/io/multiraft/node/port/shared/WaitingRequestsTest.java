@@ -114,7 +114,7 @@ class WaitingRequestsTest {
   }
 
   @Test
-  void smallRequestsLeaveHalfOfTheBytesToLargeOnes() {
+  void smallRequestsDoNotStarveLargeOnes() {
     commands(SMALL_BYTES, 1, 2, 3, 4, 5, 6, 7, 8);
     commands(LARGE_BYTES, 21, 22, 23);
     waiting.saturated();
