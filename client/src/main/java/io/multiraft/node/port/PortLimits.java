@@ -19,8 +19,8 @@ package io.multiraft.node.port;
  * @param maxUnansweredRequests unanswered Raft requests of one connection; at the limit, reading
  *     pauses until half of them are answered. 64 commands that a node forwards count as one
  * @param maxPendingBytesPerPeer bytes that may wait for one outgoing connection; beyond that,
- *     requests fail. Heartbeats and votes have a separate limit of this size; forwarded commands
- *     count against their groups instead
+ *     requests fail, large ones a little earlier. Heartbeats and votes have a separate limit of
+ *     this size; forwarded commands count against their groups instead
  */
 public record PortLimits(
     int maxConnections,

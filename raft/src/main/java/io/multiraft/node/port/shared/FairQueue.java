@@ -23,6 +23,10 @@ final class FairQueue {
   /** After a large request, small ones may take as many bytes before the next. */
   private long smallCreditBytes;
 
+  static boolean isSmall(Outbound request) {
+    return request.bytes() <= MAX_SMALL_BYTES;
+  }
+
   void add(Outbound request) {
     added.add(request);
   }
@@ -48,7 +52,7 @@ final class FairQueue {
   }
 
   private Queue<Queue<Outbound>> lineFor(Outbound request) {
-    return request.bytes() <= MAX_SMALL_BYTES ? small : large;
+    return isSmall(request) ? small : large;
   }
 
   /** Returns the next request, null if there is none. */

@@ -8,6 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * entries take turns. Filled by any thread, emptied on the connection's event loop.
  */
 final class WaitingRequests {
+  /** Small requests have this part for themselves, since a refusal makes their group pause. */
+  private static final int RESERVE_DIVISOR = 16;
+
   private final Lane bodiless;
   private final Lane entries;
 
@@ -80,7 +83,8 @@ final class WaitingRequests {
 
     boolean offer(Outbound outbound) {
       long more = outbound.bytes();
-      if (bytes.getAndAdd(more) >= maxBytes) {
+      long reservedBytes = FairQueue.isSmall(outbound) ? 0 : maxBytes / RESERVE_DIVISOR;
+      if (bytes.getAndAdd(more) >= maxBytes - reservedBytes) {
         bytes.addAndGet(-more);
         return false;
       }

@@ -56,6 +56,16 @@ class WaitingRequestsTest {
   }
 
   @Test
+  void largeRequestsLeaveRoomForSmallOnes() {
+    WaitingRequests roomy = new WaitingRequests(100 * LARGE_BYTES);
+    while (roomy.offer(request(LARGE_BYTES))) {
+      continue;
+    }
+
+    assertThat(roomy.offer(request(SMALL_BYTES))).isTrue();
+  }
+
+  @Test
   void entriesLeaveRoomForHeartbeatsAndCommands() {
     waiting.offer(request(MAX_BYTES));
 
