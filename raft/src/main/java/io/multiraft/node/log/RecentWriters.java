@@ -16,7 +16,7 @@ final class RecentWriters {
   /** When a group other than the last one wrote. */
   private long otherNanos;
 
-  /** Notes the groups that append entries with these writes. Two at one time are enough. */
+  /** Notes the groups that append entries with these writes; stops at the second group. */
   synchronized void wrote(List<StagedWrite> writes, long nowNanos) {
     for (int i = 0; i < writes.size() && (known < 2 || otherNanos != nowNanos); i++) {
       if (writes.get(i) instanceof StagedEntries entries && !entries.rewritesTail()) {

@@ -113,7 +113,14 @@ final class NodeSimulation
         "calm",
         CALM_NANOS,
         () -> groups.values().stream().filter(this::mustWork).allMatch(this::agrees));
-    runUntil("waiting", CALM_NANOS, () -> nodes.values().stream().noneMatch(SimulatedNode::owes));
+    runUntil(
+        "waiting for answers",
+        CALM_NANOS,
+        () -> nodes.values().stream().noneMatch(SimulatedNode::hasUnansweredCalls));
+    runUntil(
+        "holding back writes",
+        CALM_NANOS,
+        () -> nodes.values().stream().noneMatch(SimulatedNode::countsHeldBackBytes));
     groups.values().forEach(this::checkHistories);
     countRefusals();
   }

@@ -97,6 +97,11 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
       return REQUEST_TIMEOUT_MILLIS;
     }
 
+    /** So little with bursts that leaders wait for room. */
+    default int maxPendingBytesPerPeer() {
+      return world().hasBursts() ? 128 << 10 : PortLimits.DEFAULT.maxPendingBytesPerPeer();
+    }
+
     default long maxLogBytes() {
       return MAX_LOG_BYTES;
     }
@@ -438,8 +443,22 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
             LOOPS,
             1,
             SNAPSHOTS,
-            PortLimits.DEFAULT)
+            limits())
         .withLeaseReads(world.trustsClocks());
+  }
+
+  private PortLimits limits() {
+    PortLimits usual = PortLimits.DEFAULT;
+    return new PortLimits(
+        usual.maxConnections(),
+        usual.maxConnectionsPerAddress(),
+        usual.maxUndetectedConnections(),
+        usual.detectionTimeoutMillis(),
+        usual.maxFrameBytes(),
+        usual.maxIncompleteBytes(),
+        usual.maxMessageSeconds(),
+        usual.maxUnansweredRequests(),
+        environment.maxPendingBytesPerPeer());
   }
 
   private Registers machine(int groupId) {
@@ -696,13 +715,15 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
     }
   }
 
-  /** Whether a caller still waits for an answer, or a write still counts as held back. */
-  boolean owes() {
+  boolean hasUnansweredCalls() {
+    return process != null && !process.waiters.isEmpty();
+  }
+
+  boolean countsHeldBackBytes() {
     return process != null
-        && (!process.waiters.isEmpty()
-            || groups().statuses().stream()
-                .flatMap(status -> groups().byId(status.groupId()).stream())
-                .anyMatch(member -> ReplicaInspector.heldBackBytes(member) != 0));
+        && groups().statuses().stream()
+            .flatMap(status -> groups().byId(status.groupId()).stream())
+            .anyMatch(member -> ReplicaInspector.heldBackBytes(member) != 0);
   }
 
   /** What touched the disk may have been the moment at which the power went. */

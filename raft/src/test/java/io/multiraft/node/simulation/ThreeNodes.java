@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Three nodes that start with one group, without faults except for frames that a test drops. */
-final class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener {
+class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener {
   static final long ELECTION_NANOS = SimulatedNode.ELECTION_TIMEOUT_MILLIS * World.MILLI;
 
   final World world = new World(1, null);

@@ -2,6 +2,7 @@ package io.multiraft.node.group.replica;
 
 import io.multiraft.node.group.loop.ReplicaExecutor;
 import io.multiraft.node.group.nuraft.NuRaftLink;
+import io.multiraft.node.port.shared.PeerConnections;
 import io.multiraft.node.port.shared.PeerResponse;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.ClusterConfig;
@@ -92,6 +93,7 @@ final class MessageSender {
 
   /** Sends without waiting for the disk. */
   void send(List<Outgoing> messages) {
+    List<ServerConfig> full = null; // peers without room for entries; nearly always none
     for (int i = 0; i < messages.size(); i++) {
       Outgoing outgoing = messages.get(i);
       if (outgoing.message() instanceof RaftMessage.Response response) {
@@ -99,10 +101,19 @@ final class MessageSender {
         continue;
       }
       ServerConfig peer = peer(outgoing.toServerId());
-      if (peer != null) {
-        send(peer, (RaftMessage.Request) outgoing.message());
+      RaftMessage.Request request = (RaftMessage.Request) outgoing.message();
+      if (peer == null || (full != null && full.contains(peer) && hasEntries(request))) {
+        continue;
+      }
+      if (!send(peer, request)) {
+        full = full == null ? new ArrayList<>(2) : full;
+        full.add(peer);
       }
     }
+  }
+
+  private static boolean hasEntries(RaftMessage.Request request) {
+    return request instanceof RaftMessage.AppendRequest append && !append.entries().isEmpty();
   }
 
   /**
@@ -130,30 +141,39 @@ final class MessageSender {
     return knownServers.get(id);
   }
 
-  private void send(ServerConfig peer, RaftMessage.Request message) {
+  /** Returns false if the peer's entries are postponed. */
+  private boolean send(ServerConfig peer, RaftMessage.Request message) {
     if (message instanceof RaftMessage.AppendRequest && !nodes.health().isDiskResponsive()) {
       // A node with a hung disk must lose its leaderships.
       new SentMessage<>(executor, core, peer.serverId(), message).onFailure(true);
-      return;
+      return true;
     }
     if (message instanceof RaftMessage.QuiesceRequest && !nodes.health().isHealthy()) {
-      return; // an unhealthy node sends no heartbeats for quiescent groups
+      return true; // an unhealthy node sends no heartbeats for quiescent groups
     }
     if (message instanceof RaftMessage.AppendRequest append && link.flags().isEmpty()) {
-      SentAppend sent = new SentAppend(executor, core, serverId, peer.serverId(), append);
-      long bytes = CatchUpLimit.bytesOf(append);
-      PeerResponse receiver =
-          bytes == 0 ? sent : nodes.catchUp().count(peer.endpoint(), bytes, sent);
-      nodes
-          .connections()
-          .send(peer.endpoint(), NodeRef.fromAux(peer.aux()), link.groupId(), sent, receiver);
-    } else {
-      link.send(
-          nodes.connections(),
-          peer,
-          MessageFrames.toFrame(serverId, peer.serverId(), message),
-          new SentMessage<>(executor, core, peer.serverId(), message));
+      return sendAppend(peer, append);
     }
+    link.send(
+        nodes.connections(),
+        peer,
+        MessageFrames.toFrame(serverId, peer.serverId(), message),
+        new SentMessage<>(executor, core, peer.serverId(), message));
+    return true;
+  }
+
+  private boolean sendAppend(ServerConfig peer, RaftMessage.AppendRequest append) {
+    SentAppend sent = new SentAppend(executor, core, serverId, peer.serverId(), append);
+    long bytes = CatchUpLimit.bytesOf(append);
+    PeerResponse receiver = bytes == 0 ? sent : nodes.catchUp().count(peer.endpoint(), bytes, sent);
+    PeerConnections connections = nodes.connections();
+    if (connections.send(
+            peer.endpoint(), NodeRef.fromAux(peer.aux()), link.groupId(), sent, receiver)
+        || !sent.canWaitForRoom()) {
+      return true;
+    }
+    new PostponedAppends(executor, core, connections, link.groupId(), peer).await(sent);
+    return false;
   }
 
   /** Sends once everything submitted to the log so far is durable. */

@@ -57,6 +57,11 @@ final class SentAppend extends SentMessage<AppendRequest> implements PeerRequest
   }
 
   @Override
+  public boolean canWaitForRoom() {
+    return hasBody();
+  }
+
+  @Override
   public RequestFrame legacy() {
     return MessageFrames.toFrame(fromServerId, toServerId, request);
   }

@@ -23,8 +23,8 @@ final class FairQueue {
   /** After a large request, small ones may take as many bytes before the next. */
   private long smallCreditBytes;
 
-  static boolean isSmall(Outbound request) {
-    return request.bytes() <= MAX_SMALL_BYTES;
+  static boolean isSmall(long bytes) {
+    return bytes <= MAX_SMALL_BYTES;
   }
 
   void add(Outbound request) {
@@ -52,7 +52,7 @@ final class FairQueue {
   }
 
   private Queue<Queue<Outbound>> lineFor(Outbound request) {
-    return isSmall(request) ? small : large;
+    return isSmall(request.bytes()) ? small : large;
   }
 
   /** Returns the next request, null if there is none. */

@@ -10,6 +10,10 @@ final class Outbound extends MpscQueue.Node<Outbound> {
   private final int groupId;
   private final PeerResponse response;
   private PeerRequest request;
+
+  /** Where it counts while it is queued; null for a command. */
+  private QueueRoom room;
+
   private long sentNanos;
   private int sentBytes;
 
@@ -51,6 +55,16 @@ final class Outbound extends MpscQueue.Node<Outbound> {
   /** Approximate size on the wire. */
   long bytes() {
     return request.bytes();
+  }
+
+  void occupy(QueueRoom taken) {
+    room = taken;
+  }
+
+  void releaseRoom() {
+    if (room != null) {
+      room.release(bytes());
+    }
   }
 
   /** From now on only the response is needed, so a frame is not kept. */

@@ -101,12 +101,19 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     loop.scheduleWithFixedDelay(this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  void send(Outbound outbound) {
+  /** Returns false if the request found no room and failed. */
+  boolean send(Outbound outbound) {
     if (!waiting.offer(outbound)) {
       loop.execute(() -> outbound.response().onFailure(true));
-      return;
+      return false;
     }
     scheduleDrain();
+    return true;
+  }
+
+  /** Any thread. */
+  QueueRoom appendRoom() {
+    return waiting.appendRoom();
   }
 
   private void scheduleDrain() {
@@ -272,6 +279,7 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
   }
 
   private void sweep() {
+    waiting.appendRoom().expireReservations();
     long now = clock.getAsLong();
     if (state == State.CONNECTING && now - connectingSinceNanos > MAX_CONNECT_WAIT_NANOS) {
       waiting.fail();

@@ -46,14 +46,28 @@ public final class PeerConnections implements AutoCloseable {
     send(endpoint, expected, groupId, PeerRequest.of(request), response);
   }
 
-  /** The same for a request that has no frame yet. */
-  public void send(
+  /** The same for a request that has no frame yet. Returns false if it fails for lack of room. */
+  public boolean send(
       String endpoint,
       Optional<NodeRef> expected,
       int groupId,
       PeerRequest request,
       PeerResponse response) {
-    connection(endpoint).send(new Outbound(expected, groupId, request, response));
+    return connection(endpoint).send(new Outbound(expected, groupId, request, response));
+  }
+
+  /**
+   * Lets a group wait for room for an append that found none. Its next append uses that room.
+   *
+   * @param onRoom runs on any thread and must not block; also runs if the connection fails
+   */
+  public void awaitRoom(String endpoint, int groupId, long bytes, Runnable onRoom) {
+    connection(endpoint).appendRoom().await(groupId, bytes, onRoom);
+  }
+
+  /** Passes the room for which a group has waited on to the next. */
+  public void declineRoom(String endpoint, int groupId) {
+    connection(endpoint).appendRoom().decline(groupId);
   }
 
   private OutgoingRaftConnection connection(String endpoint) {

@@ -19,6 +19,11 @@ public interface PeerRequest {
     return false;
   }
 
+  /** Whether its sender waits for room if the queue is full. Other requests fail then. */
+  default boolean canWaitForRoom() {
+    return false;
+  }
+
   /** Returns the frame for a NuRaft server. */
   RequestFrame legacy();
 

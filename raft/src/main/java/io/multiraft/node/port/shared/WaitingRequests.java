@@ -1,18 +1,13 @@
 package io.multiraft.node.port.shared;
 
-import java.util.concurrent.atomic.AtomicLong;
-
 /**
  * Requests that wait for one connection. Those without a body, such as heartbeats and votes,
  * overtake entries (wire protocol, section 12.4) and have room of their own. Forwarded commands and
  * entries take turns. Filled by any thread, emptied on the connection's event loop.
  */
 final class WaitingRequests {
-  /** Small requests have this part for themselves, since a refusal makes their group pause. */
-  private static final int RESERVE_DIVISOR = 16;
-
-  private final Lane bodiless;
-  private final Lane entries;
+  private final MpscQueue<Outbound> bodiless = new MpscQueue<>();
+  private final FairQueue entries = new FairQueue();
 
   /** Their groups limit them. One that was refused and sent again would follow later ones. */
   private final FairQueue commands = new FairQueue();
@@ -20,20 +15,58 @@ final class WaitingRequests {
   /** How many more bytes of commands than of entries were taken in their turns. */
   private long commandsAheadBytes;
 
+  private final QueueRoom bodilessRoom;
+
+  /** The half that large appends leave to small ones and to requests that cannot wait for room. */
+  private final QueueRoom spareRoom;
+
+  /** The other half, for which appends wait. */
+  private final QueueRoom mainRoom;
+
   WaitingRequests(long maxBytes) {
-    bodiless = new Lane(maxBytes);
-    entries = new Lane(maxBytes);
+    bodilessRoom = new QueueRoom(maxBytes);
+    spareRoom = new QueueRoom(maxBytes / 2);
+    mainRoom = new QueueRoom(maxBytes - maxBytes / 2);
   }
 
-  /**
-   * Adds a request. Returns false if the limit is reached; below it, a request of any size fits.
-   */
+  /** Adds a request. Returns false if there is no room for it. */
   boolean offer(Outbound outbound) {
     if (outbound.request().isCommand()) {
       commands.add(outbound);
       return true;
     }
-    return (outbound.request().hasBody() ? entries : bodiless).offer(outbound);
+    QueueRoom room = takeRoom(outbound);
+    if (room == null) {
+      return false;
+    }
+    outbound.occupy(room);
+    if (room == bodilessRoom) {
+      bodiless.add(outbound);
+    } else {
+      entries.add(outbound);
+    }
+    return true;
+  }
+
+  /** Returns where the request has found room, null if nowhere. */
+  private QueueRoom takeRoom(Outbound outbound) {
+    long bytes = outbound.bytes();
+    if (!outbound.request().hasBody()) {
+      return bodilessRoom.take(bytes) ? bodilessRoom : null;
+    }
+    boolean canWait = outbound.request().canWaitForRoom();
+    if (canWait && mainRoom.takeReserved(outbound.groupId(), bytes)) {
+      return mainRoom;
+    }
+    if ((!canWait || FairQueue.isSmall(bytes)) && spareRoom.take(bytes)) {
+      return spareRoom;
+    }
+    return mainRoom.take(bytes) ? mainRoom : null;
+  }
+
+  /** Returns the room for which groups wait when their appends are not taken. */
+  QueueRoom appendRoom() {
+    return mainRoom;
   }
 
   boolean isEmpty() {
@@ -42,17 +75,28 @@ final class WaitingRequests {
 
   /** The connection is saturated, so groups take turns until nothing waits any more. */
   void saturated() {
-    entries.requests.takeTurns();
+    entries.takeTurns();
     commands.takeTurns();
   }
 
   /** Returns the next request without a body, null if there is none. */
   Outbound pollBodiless() {
-    return bodiless.poll();
+    return leave(bodiless.poll());
   }
 
   /** Returns the next request, null if there is none. Those without a body come first. */
   Outbound poll() {
+    return leave(next());
+  }
+
+  private static Outbound leave(Outbound outbound) {
+    if (outbound != null) {
+      outbound.releaseRoom();
+    }
+    return outbound;
+  }
+
+  private Outbound next() {
     Outbound first = bodiless.poll();
     if (first != null) {
       return first;
@@ -67,41 +111,9 @@ final class WaitingRequests {
 
   /** Fails all requests; none of them was sent. */
   void fail() {
+    mainRoom.dismissWaiters();
     for (Outbound outbound = poll(); outbound != null; outbound = poll()) {
       outbound.response().onFailure(true);
-    }
-  }
-
-  private static final class Lane {
-    private final FairQueue requests = new FairQueue();
-    private final AtomicLong bytes = new AtomicLong();
-    private final long maxBytes;
-
-    Lane(long maxBytes) {
-      this.maxBytes = maxBytes;
-    }
-
-    boolean offer(Outbound outbound) {
-      long more = outbound.bytes();
-      long reservedBytes = FairQueue.isSmall(outbound) ? 0 : maxBytes / RESERVE_DIVISOR;
-      if (bytes.getAndAdd(more) >= maxBytes - reservedBytes) {
-        bytes.addAndGet(-more);
-        return false;
-      }
-      requests.add(outbound);
-      return true;
-    }
-
-    boolean isEmpty() {
-      return requests.isEmpty();
-    }
-
-    Outbound poll() {
-      Outbound outbound = requests.poll();
-      if (outbound != null) {
-        bytes.addAndGet(-outbound.bytes());
-      }
-      return outbound;
     }
   }
 }

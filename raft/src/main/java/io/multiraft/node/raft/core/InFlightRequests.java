@@ -141,8 +141,8 @@ final class InFlightRequests extends LongRows {
     }
   }
 
-  void removeAppends() {
-    for (int i = 0; i < size(); ) {
+  void removeAppendsFrom(int position) {
+    for (int i = position; i < size(); ) {
       if (isHeartbeat(i)) {
         i++;
       } else {

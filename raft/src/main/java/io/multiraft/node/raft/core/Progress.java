@@ -353,7 +353,27 @@ final class Progress {
 
   /** The entries of this request did not reach the follower. */
   void undelivered(long correlation) {
-    undeliveredCorrelation = Math.max(undeliveredCorrelation, correlation);
+    if (inFlight.find(correlation) >= 0) {
+      undeliveredCorrelation = Math.max(undeliveredCorrelation, correlation);
+    }
+  }
+
+  /**
+   * This request and the later ones with entries were not sent. They are made again after {@link
+   * #resume}, or at the given time. Earlier ones stay in flight.
+   */
+  void postponed(long correlation, long untilNanos) {
+    int unsent = inFlight.find(correlation);
+    if (unsent >= 0) {
+      nextIndex = Math.max(inFlight.previousIndex(unsent), matchIndex) + 1;
+      inFlight.removeAppendsFrom(unsent);
+      announcedCommitIndex = 0;
+      pausedUntilNanos = untilNanos;
+    }
+  }
+
+  void resume(long now) {
+    pausedUntilNanos = now;
   }
 
   /** Requests may be lost: probes the follower's log again. */
@@ -480,7 +500,7 @@ final class Progress {
   private void probeFrom(long index) {
     mode = Mode.PROBE;
     nextIndex = index;
-    inFlight.removeAppends();
+    inFlight.removeAppendsFrom(0);
   }
 
   /** The follower has answered a request, which is not in flight any more. */

@@ -352,6 +352,22 @@ public final class RaftCore {
     }
   }
 
+  /**
+   * Reports that this append and the later ones with entries for this follower were not sent, for
+   * lack of room. It gets no entries until {@link #resumeAppends}, at most for an election timeout.
+   */
+  public void appendsPostponed(int serverId, long correlation) {
+    if (isLeader()) {
+      raft.leadership().replication().postponed(serverId, correlation);
+    }
+  }
+
+  /** Ends {@link #appendsPostponed}. Returns whether there are still entries to send. */
+  public boolean resumeAppends(int serverId, long nowNanos) {
+    state.advanceTime(nowNanos);
+    return isLeader() && raft.leadership().replication().resume(serverId);
+  }
+
   /** Reports that a TimeoutNow was not sent, or was refused before it reached the member. */
   public void timeoutNowUndelivered(long correlation, long nowNanos) {
     state.advanceTime(nowNanos);

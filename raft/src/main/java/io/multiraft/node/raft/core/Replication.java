@@ -100,7 +100,7 @@ final class Replication {
         peers.remove(peer);
       }
     }
-    // Not at once: a queue that was full needs time to drain.
+    // Not at once: what made the entries fail may last.
     if (peer.hasSkippedEntries(config.electionTimeoutNanos() / 2)) {
       peer.probeAgain();
     }
@@ -175,6 +175,23 @@ final class Replication {
     if (peer != null) {
       peer.undelivered(correlation);
     }
+  }
+
+  void postponed(int serverId, long correlation) {
+    Progress peer = peer(serverId);
+    if (peer != null) {
+      peer.postponed(correlation, state.nowNanos() + config.electionTimeoutNanos());
+    }
+  }
+
+  /** Returns whether there are entries to send to the follower. */
+  boolean resume(int serverId) {
+    Progress peer = peer(serverId);
+    if (peer == null) {
+      return false;
+    }
+    peer.resume(state.nowNanos());
+    return !peer.isInSnapshot() && peer.nextIndex() <= state.log().lastIndex() && isLive(serverId);
   }
 
   void loaded(int serverId, LoadedEntries entries) {

@@ -88,10 +88,11 @@ class ManyGroupsPortTest {
   void failsRequestsBeyondPendingLimit() {
     WaitingRequests waiting = new WaitingRequests(1_000);
     assertThat(waiting.offer(heartbeat(3))).isTrue();
-    assertThat(waiting.offer(entry(1, 1_000))).isTrue();
+    assertThat(waiting.offer(entry(1, 500))).isTrue();
+    assertThat(waiting.offer(entry(5, 500))).isTrue();
     assertThat(waiting.offer(entry(2, 10))).isFalse();
     waiting.fail();
-    assertThat(outcomes).containsExactly("3 not sent", "1 not sent");
+    assertThat(outcomes).containsExactly("3 not sent", "1 not sent", "5 not sent");
     assertThat(waiting.offer(entry(4, 900))).as("the room is free again").isTrue();
   }
 

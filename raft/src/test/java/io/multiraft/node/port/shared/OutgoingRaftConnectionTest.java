@@ -42,6 +42,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -102,6 +103,21 @@ class OutgoingRaftConnectionTest {
           type = firstType(later); // -1: it was closed without a word
         }
       }
+    }
+  }
+
+  @Test
+  void unusedRoomGoesToTheNextGroup() throws Exception {
+    try (SocketTransport transport = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(transport, peering, RandomGenerator::getDefault)) {
+      String neverDialed = "127.0.0.1:1";
+      CountDownLatch told = new CountDownLatch(1);
+
+      connections.awaitRoom(neverDialed, 1, peering.limits().maxPendingBytesPerPeer(), () -> {});
+      connections.awaitRoom(neverDialed, 2, 1, told::countDown);
+
+      assertThat(told.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
     }
   }
 

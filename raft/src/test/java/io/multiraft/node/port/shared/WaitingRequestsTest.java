@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WaitingRequestsTest {
   private static final int MAX_BYTES = 1_000;
@@ -38,31 +39,85 @@ class WaitingRequestsTest {
         null);
   }
 
+  /** Its sender waits for room. */
+  private static Outbound append(int groupId, int bytes) {
+    return new Outbound(Optional.empty(), groupId, new Append(bytes), null);
+  }
+
+  private record Append(long bytes) implements PeerRequest {
+    @Override
+    public boolean hasBody() {
+      return true;
+    }
+
+    @Override
+    public boolean canWaitForRoom() {
+      return true;
+    }
+
+    @Override
+    public RequestFrame legacy() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public RequestFrame extended(int groupId, long requestId) {
+      throw new UnsupportedOperationException();
+    }
+  }
+
   private static LogEntry entry(int bytes) {
     return LogEntry.of(1, EntryType.APP_LOG, new byte[bytes]);
   }
 
   /** Refused again and again it would keep its group from everything behind it. */
   @Test
-  void acceptsOneOversizedRequestAtATime() {
-    Outbound small = request(10);
-    Outbound large = request(10 * MAX_BYTES);
-    assertThat(waiting.offer(small)).isTrue();
-    assertThat(waiting.offer(large)).isTrue();
-    assertThat(waiting.offer(small)).isFalse();
-    assertThat(waiting.poll()).isSameAs(small);
-    assertThat(waiting.poll()).isSameAs(large);
-    assertThat(waiting.offer(small)).isTrue();
+  void acceptsOneOversizedAppendAtATime() {
+    assertThat(waiting.offer(append(1, 10 * LARGE_BYTES))).isTrue();
+    assertThat(waiting.offer(append(2, LARGE_BYTES))).isFalse();
+    waiting.poll();
+    assertThat(waiting.offer(append(2, LARGE_BYTES))).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void largeAppendsLeaveRoomForSmallOnesAndOtherRequests(boolean small) {
+    assertThat(waiting.offer(append(1, LARGE_BYTES))).isTrue();
+
+    assertThat(waiting.offer(append(2, LARGE_BYTES))).isFalse();
+    assertThat(waiting.offer(small ? append(3, SMALL_BYTES) : request(LARGE_BYTES))).isTrue();
   }
 
   @Test
-  void largeRequestsLeaveRoomForSmallOnes() {
-    WaitingRequests roomy = new WaitingRequests(100 * LARGE_BYTES);
-    while (roomy.offer(request(LARGE_BYTES))) {
-      continue;
-    }
+  void smallAppendsMayUseAllTheRoom() {
+    assertThat(waiting.offer(append(1, SMALL_BYTES))).isTrue();
+    assertThat(waiting.offer(append(2, SMALL_BYTES))).isTrue();
+    assertThat(waiting.offer(append(3, SMALL_BYTES))).isFalse();
+  }
 
-    assertThat(roomy.offer(request(SMALL_BYTES))).isTrue();
+  @Test
+  void onlyTheAppendThatWaitedGetsItsRoom() {
+    waiting.offer(append(1, LARGE_BYTES));
+    waiting.appendRoom().await(0, LARGE_BYTES, () -> {});
+    waiting.poll();
+    waiting.offer(request(LARGE_BYTES));
+
+    assertThat(waiting.offer(request(LARGE_BYTES))).as("no append, of the same group").isFalse();
+    assertThat(waiting.offer(append(1, LARGE_BYTES))).isFalse();
+    assertThat(waiting.offer(append(0, LARGE_BYTES))).isTrue();
+  }
+
+  /** Leaders send nothing to a follower that is gone, so its room would stay reserved. */
+  @Test
+  void failureOfTheConnectionEndsAllWaits() {
+    List<Integer> told = new ArrayList<>();
+    waiting.appendRoom().await(1, LARGE_BYTES, () -> told.add(1));
+    waiting.appendRoom().await(2, LARGE_BYTES, () -> told.add(2));
+
+    waiting.fail();
+
+    assertThat(told).containsExactly(1, 2);
+    assertThat(waiting.offer(append(3, LARGE_BYTES))).isTrue();
   }
 
   @Test

@@ -269,6 +269,22 @@ final class Scenario {
     }
   }
 
+  /** The leader's last messages to the follower, appends all, find no room and are not sent. */
+  void postpone(int leader, int follower, int count) {
+    List<InFlight> all = inFlight(leader, follower);
+    List<InFlight> unsent = all.subList(all.size() - count, all.size());
+    network.removeAll(unsent);
+    long correlation = ((AppendRequest) unsent.get(0).message).correlation();
+    with(leader, core -> core.appendsPostponed(follower, correlation));
+  }
+
+  /** There is room again. Returns whether the leader needs it. */
+  boolean resume(int leader, int follower) {
+    boolean needed = core(leader).resumeAppends(follower, nowNanos);
+    settle(leader);
+    return needed;
+  }
+
   /** The leader learns that its requests to take over were not sent. */
   void failTakeovers() {
     for (InFlight lost : List.copyOf(network)) {
