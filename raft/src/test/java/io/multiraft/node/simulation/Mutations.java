@@ -116,6 +116,12 @@ final class Mutations {
               "? pending.bytes() : heldBackBytes);",
               Bursts.class),
           new Mutation(
+              "entries that found no room on their connection count as acknowledged",
+              "raft/core/Progress",
+              "nextIndex = Math.max(inFlight.previousIndex(unsent), matchIndex) + 1;",
+              "matchIndex = nextIndex - 1;",
+              Bursts.class),
+          new Mutation(
               "writes to a member that stops wait for ever",
               "group/replica/Proposer",
               "    queue.stop(why);",

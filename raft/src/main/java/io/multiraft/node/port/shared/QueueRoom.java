@@ -3,12 +3,13 @@ package io.multiraft.node.port.shared;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the bytes in a queue; below the limit, a request of any size fits. Groups may wait for
- * room. It is then reserved for them in the order of their arrival. Thread-safe.
+ * room, which is reserved first for the one that has waited longest. Thread-safe.
  */
 final class QueueRoom {
   /** An append may grow up to a full frame while it waits (wire protocol, section 12.4). */
@@ -47,24 +48,23 @@ final class QueueRoom {
 
   /** Ends the group's reservation, if any. Returns whether the request has taken its place. */
   boolean takeReserved(int groupId, long bytes) {
-    if (!contended) {
+    Reservation reserved = contended ? removeReservation(groupId) : null;
+    if (reserved == null) {
       return false;
     }
-    synchronized (this) {
-      Reservation reserved = reservations.remove(groupId);
-      if (reserved == null) {
-        return false;
-      }
-      boolean fits = bytes <= reserved.bytes();
-      release(fits ? reserved.bytes() - bytes : reserved.bytes());
-      return fits;
-    }
+    boolean fits = bytes <= reserved.bytes();
+    release(fits ? reserved.bytes() - bytes : reserved.bytes());
+    return fits;
+  }
+
+  private synchronized Reservation removeReservation(int groupId) {
+    return reservations.remove(groupId);
   }
 
   void release(long bytes) {
     usedBytes.addAndGet(-bytes);
     if (contended) {
-      reserveForWaiters();
+      serveWaiters();
     }
   }
 
@@ -73,10 +73,12 @@ final class QueueRoom {
    *
    * @param onRoom runs on any thread and must not block
    */
-  synchronized void await(int groupId, long bytes, Runnable onRoom) {
-    waiters.put(groupId, new Waiter(Math.max(bytes, MIN_RESERVED_BYTES), onRoom));
-    contended = true;
-    reserveForWaiters();
+  void await(int groupId, long bytes, Runnable onRoom) {
+    synchronized (this) {
+      waiters.put(groupId, new Waiter(Math.max(bytes, MIN_RESERVED_BYTES), onRoom));
+      contended = true;
+    }
+    serveWaiters();
   }
 
   /** The group does not need the room that is reserved for it. */
@@ -84,29 +86,46 @@ final class QueueRoom {
     takeReserved(groupId, 0);
   }
 
-  private synchronized void reserveForWaiters() {
-    Iterator<Map.Entry<Integer, Waiter>> oldestFirst = waiters.entrySet().iterator();
-    while (oldestFirst.hasNext() && usedBytes.get() < maxBytes) {
-      Map.Entry<Integer, Waiter> next = oldestFirst.next();
-      long bytes = next.getValue().bytes();
-      Reservation replaced = reservations.put(next.getKey(), new Reservation(bytes, period));
-      usedBytes.addAndGet(replaced == null ? bytes : bytes - replaced.bytes());
-      next.getValue().onRoom().run();
-      oldestFirst.remove();
+  private void serveWaiters() {
+    for (Waiter next = reserveForNext(); next != null; next = reserveForNext()) {
+      next.onRoom().run();
     }
-    contended = !waiters.isEmpty() || !reservations.isEmpty();
+  }
+
+  /** Returns the waiter that has got room; null if there is no waiter or no room. */
+  private synchronized Waiter reserveForNext() {
+    if (waiters.isEmpty() || usedBytes.get() >= maxBytes) {
+      contended = !waiters.isEmpty() || !reservations.isEmpty();
+      return null;
+    }
+    Integer groupId = waiters.keySet().iterator().next();
+    Waiter oldest = waiters.remove(groupId);
+    Reservation replaced = reservations.put(groupId, new Reservation(oldest.bytes(), period));
+    usedBytes.addAndGet(oldest.bytes() - (replaced == null ? 0 : replaced.bytes()));
+    return oldest;
   }
 
   /** Begins a new period, and ends the reservations that were not used in the whole last one. */
-  synchronized void expireReservations() {
-    endReservationsBefore(period++);
+  void expireReservations() {
+    synchronized (this) {
+      endReservationsBefore(period++);
+    }
+    serveWaiters();
   }
 
   /** Tells all waiters to try again, and reserves nothing for them. */
-  synchronized void dismissWaiters() {
-    waiters.values().forEach(waiter -> waiter.onRoom().run());
-    waiters.clear();
-    endReservationsBefore(Long.MAX_VALUE);
+  void dismissWaiters() {
+    if (!contended) {
+      return;
+    }
+    List<Waiter> dismissed;
+    synchronized (this) {
+      dismissed = List.copyOf(waiters.values());
+      waiters.clear();
+      endReservationsBefore(Long.MAX_VALUE);
+      contended = false;
+    }
+    dismissed.forEach(waiter -> waiter.onRoom().run());
   }
 
   private void endReservationsBefore(long firstKeptPeriod) {
@@ -117,6 +136,5 @@ final class QueueRoom {
         all.remove();
       }
     }
-    reserveForWaiters();
   }
 }

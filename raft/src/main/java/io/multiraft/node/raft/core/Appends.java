@@ -115,7 +115,7 @@ final class Appends {
    *
    * @param sentBytes room that requests of this round will take
    */
-  private static boolean takesEntries(RaftState state, Progress peer, long sentBytes) {
+  static boolean takesEntries(RaftState state, Progress peer, long sentBytes) {
     if ((!peer.isStreaming() || peer.hasEntriesInFlight()) && !isLive(state, peer)) {
       return false;
     }

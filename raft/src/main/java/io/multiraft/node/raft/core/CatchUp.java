@@ -42,8 +42,8 @@ final class CatchUp {
     RaftLimits limits = state.config().limits();
     long requestBytes = peer.batchBytes(limits.maxAppendBytes());
     long fitting = (pipelineRoomBytes(state, peer) - sentBytes) / requestBytes;
-    long requests =
-        peer.isStreaming() ? Math.max(1, Math.min(fitting, peer.freeRequests(limits))) : 1;
+    long allowed = Math.min(peer.freeRequests(limits), peer.maxLoadedRequests());
+    long requests = peer.isStreaming() ? Math.max(1, Math.min(fitting, allowed)) : 1;
     long missing = state.log().lastIndex() - peer.nextIndex() + 1;
     int entries = Math.toIntExact(Math.min(missing, requests * limits.maxAppendEntries()));
     long mean = peer.meanLoadedBytes();

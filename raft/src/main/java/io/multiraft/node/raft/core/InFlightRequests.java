@@ -83,8 +83,13 @@ final class InFlightRequests extends LongRows {
 
   /** Returns the position of the oldest request that is no heartbeat, -1 if there is none. */
   int oldestAppend() {
+    return firstAppendFrom(Long.MIN_VALUE);
+  }
+
+  /** The same among the requests with this correlation or a later one. */
+  int firstAppendFrom(long correlation) {
     for (int i = 0; i < size(); i++) {
-      if (!isHeartbeat(i)) {
+      if (!isHeartbeat(i) && correlation(i) >= correlation) {
         return i;
       }
     }

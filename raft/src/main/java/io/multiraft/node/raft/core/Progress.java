@@ -56,6 +56,9 @@ final class Progress {
   private LoadedEntries loaded;
   private int meanLoadedBytes;
 
+  /** Small after a full connection, where what was read and not sent is read again. */
+  private int maxLoadedRequests = Integer.MAX_VALUE;
+
   /**
    * @param firstCorrelation of the first request to this follower; responses to older ones come
    *     from a server that had its id before
@@ -148,6 +151,12 @@ final class Progress {
   void loaded(LoadedEntries entries) {
     loaded = entries;
     meanLoadedBytes = entries.meanBytes();
+    maxLoadedRequests = (int) Math.min(Integer.MAX_VALUE, 2L * maxLoadedRequests);
+  }
+
+  /** Returns for how many requests entries may be read from disk at once. */
+  int maxLoadedRequests() {
+    return maxLoadedRequests;
   }
 
   /** Returns the mean size of the entries last read from disk for this follower; 0 if unknown. */
@@ -363,12 +372,13 @@ final class Progress {
    * #resume}, or at the given time. Earlier ones stay in flight.
    */
   void postponed(long correlation, long untilNanos) {
-    int unsent = inFlight.find(correlation);
+    int unsent = inFlight.firstAppendFrom(correlation);
     if (unsent >= 0) {
       nextIndex = Math.max(inFlight.previousIndex(unsent), matchIndex) + 1;
       inFlight.removeAppendsFrom(unsent);
       announcedCommitIndex = 0;
       pausedUntilNanos = untilNanos;
+      maxLoadedRequests = 1;
     }
   }
 

@@ -362,7 +362,7 @@ public final class RaftCore {
     }
   }
 
-  /** Ends {@link #appendsPostponed}. Returns whether there are still entries to send. */
+  /** Ends {@link #appendsPostponed}. Returns whether the follower gets entries now. */
   public boolean resumeAppends(int serverId, long nowNanos) {
     state.advanceTime(nowNanos);
     return isLeader() && raft.leadership().replication().resume(serverId);

@@ -184,14 +184,16 @@ final class Replication {
     }
   }
 
-  /** Returns whether there are entries to send to the follower. */
+  /** Returns whether the follower gets entries now. */
   boolean resume(int serverId) {
     Progress peer = peer(serverId);
     if (peer == null) {
       return false;
     }
     peer.resume(state.nowNanos());
-    return !peer.isInSnapshot() && peer.nextIndex() <= state.log().lastIndex() && isLive(serverId);
+    return peer.nextIndex() <= state.log().lastIndex()
+        && peer.canSendEntries(config, state.nowNanos())
+        && Appends.takesEntries(state, peer, 0);
   }
 
   void loaded(int serverId, LoadedEntries entries) {

@@ -93,7 +93,8 @@ class ManyGroupsPortTest {
     assertThat(waiting.offer(entry(2, 10))).isFalse();
     waiting.fail();
     assertThat(outcomes).containsExactly("3 not sent", "1 not sent", "5 not sent");
-    assertThat(waiting.offer(entry(4, 900))).as("the room is free again").isTrue();
+    assertThat(waiting.offer(entry(4, 500))).as("one half is free again").isTrue();
+    assertThat(waiting.offer(entry(6, 500))).as("the other too").isTrue();
   }
 
   @Test

@@ -150,6 +150,22 @@ class CatchUpTest {
     assertThat(s.log(3).lastIndex()).isEqualTo(lastIndex);
   }
 
+  /** A full connection takes one request of a group at a time. */
+  @Test
+  void readsBeginSmallAfterAConnectionWasFull() {
+    s.elect(1);
+    s.propose(1, 20);
+    s.postpone(1, 3, 20);
+    s.log(1).evict(21);
+    s.core(1).setEntryLoader((serverId, from, bytes, entries) -> loads.add(bytes + " bytes"));
+
+    s.resume(1, 3);
+    s.entriesLoaded(1, 3, 2, 2);
+    s.exchange(1, 3);
+
+    assertThat(loads).containsExactly("1000 bytes", "2000 bytes");
+  }
+
   /** Entries have eight bytes. */
   @Test
   void shortBacklogTakesLittleRoom() {
