@@ -18,6 +18,9 @@ class FullConnectionTest {
   private static final int WRITES_PER_GROUP = 7;
   private static final int COMMAND_BYTES = 64 << 10;
 
+  /** An append of its own, which would find room although those before it did not. */
+  private static final int LAST_COMMAND_BYTES = 12 << 10;
+
   private final ThreeNodes nodes =
       new ThreeNodes(false, 64 << 20, 7_000, 64 << 20) {
         @Override
@@ -33,13 +36,14 @@ class FullConnectionTest {
     nodes.dropped =
         frame -> {
           if (frame instanceof RequestFrame request) {
-            sentCommands += request.bodyBytes() / COMMAND_BYTES;
+            sentCommands += request.entries().size();
           }
           return false;
         };
     for (int group = 1; group <= GROUPS; group++) {
-      for (int i = 0; i < WRITES_PER_GROUP; i++) {
-        byte[] command = new Command(0, -1 - writes.size()).encode(COMMAND_BYTES);
+      for (int i = 1; i <= WRITES_PER_GROUP; i++) {
+        int bytes = i < WRITES_PER_GROUP ? COMMAND_BYTES : LAST_COMMAND_BYTES;
+        byte[] command = new Command(0, -1 - writes.size()).encode(bytes);
         writes.add(nodes.nodes.get(1).groups().byId(group).orElseThrow().append(command));
       }
     }

@@ -120,6 +120,17 @@ class PostponedAppendsTest {
   }
 
   @Test
+  void postponedAppendHasNotAnnouncedItsCommitIndex() {
+    Progress follower = new Progress(2, 2, 1, 0);
+    follower.accepted(0, 1, 0);
+    follower.sentEntries(1, 1, 2, 10, 1, 0);
+
+    follower.postponed(1, 100);
+
+    assertThat(follower.lacksCommit(1)).isTrue();
+  }
+
+  @Test
   void formerLeaderNeedsNoRoom() {
     s.restart(1);
 
