@@ -25,17 +25,8 @@ class LargeCommandsTest {
   @TempDir Path directory;
 
   private static PortLimits limits() {
-    PortLimits usual = PortLimits.DEFAULT;
-    return new PortLimits(
-        usual.maxConnections(),
-        usual.maxConnectionsPerAddress(),
-        usual.maxUndetectedConnections(),
-        usual.detectionTimeoutMillis(),
-        MAX_FRAME_BYTES,
-        usual.maxIncompleteBytes(),
-        usual.maxMessageSeconds(),
-        usual.maxUnansweredRequests(),
-        MAX_PENDING_BYTES);
+    return TestLimits.withMaxPendingBytesPerPeer(MAX_PENDING_BYTES)
+        .withMaxFrameBytes(MAX_FRAME_BYTES);
   }
 
   private TestCluster start() throws Exception {

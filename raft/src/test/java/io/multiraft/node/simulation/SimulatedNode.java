@@ -3,6 +3,7 @@ package io.multiraft.node.simulation;
 import io.multiraft.node.NodeConfig;
 import io.multiraft.node.RaftServer;
 import io.multiraft.node.SnapshotConfig;
+import io.multiraft.node.TestLimits;
 import io.multiraft.node.faults.SimulatedFiles;
 import io.multiraft.node.group.manager.GroupHost;
 import io.multiraft.node.group.manager.GroupManager;
@@ -448,17 +449,7 @@ final class SimulatedNode implements SimulatedNetwork.Listener, SimulatedDrive.D
   }
 
   private PortLimits limits() {
-    PortLimits usual = PortLimits.DEFAULT;
-    return new PortLimits(
-        usual.maxConnections(),
-        usual.maxConnectionsPerAddress(),
-        usual.maxUndetectedConnections(),
-        usual.detectionTimeoutMillis(),
-        usual.maxFrameBytes(),
-        usual.maxIncompleteBytes(),
-        usual.maxMessageSeconds(),
-        usual.maxUnansweredRequests(),
-        environment.maxPendingBytesPerPeer());
+    return TestLimits.withMaxPendingBytesPerPeer(environment.maxPendingBytesPerPeer());
   }
 
   private Registers machine(int groupId) {

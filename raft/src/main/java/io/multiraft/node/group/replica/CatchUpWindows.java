@@ -53,21 +53,25 @@ public final class CatchUpWindows {
   }
 
   /** Counts a request until the returned receiver gets its result, and passes that on. */
-  PeerResponse count(String endpoint, long bytes, PeerResponse receiver) {
-    Runnable release = reserve(endpoint, bytes);
-    return new PeerResponse() {
-      @Override
-      public void onResponse(ResponseFrame response) {
-        release.run();
-        receiver.onResponse(response);
-      }
+  CountedResponse count(String endpoint, long bytes, PeerResponse receiver) {
+    return new CountedResponse(reserve(endpoint, bytes), receiver);
+  }
 
-      @Override
-      public void onFailure(boolean surelyNotSent) {
-        release.run();
-        receiver.onFailure(surelyNotSent);
-      }
-    };
+  /**
+   * @param release to be run for a request that will have no result
+   */
+  record CountedResponse(Runnable release, PeerResponse receiver) implements PeerResponse {
+    @Override
+    public void onResponse(ResponseFrame response) {
+      release.run();
+      receiver.onResponse(response);
+    }
+
+    @Override
+    public void onFailure(boolean surelyNotSent) {
+      release.run();
+      receiver.onFailure(surelyNotSent);
+    }
   }
 
   /** Takes room until the returned action runs. */

@@ -3,7 +3,6 @@ package io.multiraft.node.group.replica;
 import io.multiraft.node.group.loop.ReplicaExecutor;
 import io.multiraft.node.group.nuraft.NuRaftLink;
 import io.multiraft.node.port.shared.PeerConnections;
-import io.multiraft.node.port.shared.PeerResponse;
 import io.multiraft.node.port.shared.Responder;
 import io.multiraft.node.raft.ClusterConfig;
 import io.multiraft.node.raft.NodeRef;
@@ -102,7 +101,7 @@ final class MessageSender {
       }
       ServerConfig peer = peer(outgoing.toServerId());
       RaftMessage.Request request = (RaftMessage.Request) outgoing.message();
-      if (peer == null || (full != null && full.contains(peer) && hasEntries(request))) {
+      if (peer == null || (full != null && full.contains(peer) && request.hasEntries())) {
         continue;
       }
       if (!send(peer, request)) {
@@ -110,10 +109,6 @@ final class MessageSender {
         full.add(peer);
       }
     }
-  }
-
-  private static boolean hasEntries(RaftMessage.Request request) {
-    return request instanceof RaftMessage.AppendRequest append && !append.entries().isEmpty();
   }
 
   /**
@@ -165,12 +160,19 @@ final class MessageSender {
   private boolean sendAppend(ServerConfig peer, RaftMessage.AppendRequest append) {
     SentAppend sent = new SentAppend(executor, core, serverId, peer.serverId(), append);
     long bytes = CatchUpLimit.bytesOf(append);
-    PeerResponse receiver = bytes == 0 ? sent : nodes.catchUp().count(peer.endpoint(), bytes, sent);
+    CatchUpWindows.CountedResponse counted =
+        bytes == 0 ? null : nodes.catchUp().count(peer.endpoint(), bytes, sent);
     PeerConnections connections = nodes.connections();
     if (connections.send(
-            peer.endpoint(), NodeRef.fromAux(peer.aux()), link.groupId(), sent, receiver)
-        || !sent.canWaitForRoom()) {
+        peer.endpoint(),
+        NodeRef.fromAux(peer.aux()),
+        link.groupId(),
+        sent,
+        counted == null ? sent : counted)) {
       return true;
+    }
+    if (counted != null) {
+      counted.release().run();
     }
     new PostponedAppends(executor, core, connections, link.groupId(), peer).await(sent);
     return false;

@@ -68,10 +68,10 @@ class SentMessage<R extends RaftMessage.Request> extends GroupAction implements 
 
   /** The core repeats other requests by itself. */
   private void undelivered() {
-    if (request instanceof RaftMessage.AppendRequest append && !append.entries().isEmpty()) {
+    if (request.hasEntries()) {
       executor.handleResponse(
           () -> {
-            core.appendUndelivered(toServerId, append.correlation());
+            core.appendUndelivered(toServerId, request.correlation());
             return false;
           });
     } else if (request instanceof RaftMessage.TimeoutNowRequest) {

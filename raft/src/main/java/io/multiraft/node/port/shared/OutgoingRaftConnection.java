@@ -101,13 +101,15 @@ final class OutgoingRaftConnection implements PeerDialer.Outcome {
     loop.scheduleWithFixedDelay(this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns false if the request found no room and failed. */
+  /** Returns false if the request's sender must wait for room. */
   boolean send(Outbound outbound) {
-    if (!waiting.offer(outbound)) {
-      loop.execute(() -> outbound.response().onFailure(true));
+    if (waiting.offer(outbound)) {
+      scheduleDrain();
+    } else if (outbound.request().canWaitForRoom()) {
       return false;
+    } else {
+      loop.execute(() -> outbound.response().onFailure(true));
     }
-    scheduleDrain();
     return true;
   }
 

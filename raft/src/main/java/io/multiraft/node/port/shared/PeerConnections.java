@@ -46,7 +46,11 @@ public final class PeerConnections implements AutoCloseable {
     send(endpoint, expected, groupId, PeerRequest.of(request), response);
   }
 
-  /** The same for a request that has no frame yet. Returns false if it fails for lack of room. */
+  /**
+   * The same for a request that has no frame yet.
+   *
+   * @return false if its sender must {@link #awaitRoom}; then there is no result
+   */
   public boolean send(
       String endpoint,
       Optional<NodeRef> expected,

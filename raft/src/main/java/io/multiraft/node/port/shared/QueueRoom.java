@@ -1,5 +1,6 @@
 package io.multiraft.node.port.shared;
 
+import io.multiraft.node.wire.FrameBatch;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,9 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * room, which is reserved first for the one that has waited longest. Thread-safe.
  */
 final class QueueRoom {
-  /** An append may grow up to a full frame while it waits (wire protocol, section 12.4). */
-  static final int MIN_RESERVED_BYTES = 256 << 10;
-
   private record Waiter(long bytes, Runnable onRoom) {}
 
   private record Reservation(long bytes, long period) {}
@@ -74,8 +72,10 @@ final class QueueRoom {
    * @param onRoom runs on any thread and must not block
    */
   void await(int groupId, long bytes, Runnable onRoom) {
+    // An append may grow up to a full frame while it waits.
+    Waiter waiter = new Waiter(Math.max(bytes, FrameBatch.MAX_FRAME_BYTES), onRoom);
     synchronized (this) {
-      waiters.put(groupId, new Waiter(Math.max(bytes, MIN_RESERVED_BYTES), onRoom));
+      waiters.put(groupId, waiter);
       contended = true;
     }
     serveWaiters();

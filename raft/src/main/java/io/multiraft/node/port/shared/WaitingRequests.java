@@ -18,15 +18,15 @@ final class WaitingRequests {
   private final QueueRoom bodilessRoom;
 
   /** The half that large appends leave to small ones and to requests that cannot wait for room. */
-  private final QueueRoom spareRoom;
+  private final QueueRoom headroom;
 
   /** The other half, for which appends wait. */
-  private final QueueRoom mainRoom;
+  private final QueueRoom appendRoom;
 
   WaitingRequests(long maxBytes) {
     bodilessRoom = new QueueRoom(maxBytes);
-    spareRoom = new QueueRoom(maxBytes / 2);
-    mainRoom = new QueueRoom(maxBytes - maxBytes / 2);
+    headroom = new QueueRoom(maxBytes / 2);
+    appendRoom = new QueueRoom(maxBytes - maxBytes / 2);
   }
 
   /** Adds a request. Returns false if there is no room for it. */
@@ -55,18 +55,18 @@ final class WaitingRequests {
       return bodilessRoom.take(bytes) ? bodilessRoom : null;
     }
     boolean canWait = outbound.request().canWaitForRoom();
-    if (canWait && mainRoom.takeReserved(outbound.groupId(), bytes)) {
-      return mainRoom;
+    if (canWait && appendRoom.takeReserved(outbound.groupId(), bytes)) {
+      return appendRoom;
     }
-    if ((!canWait || FairQueue.isSmall(bytes)) && spareRoom.take(bytes)) {
-      return spareRoom;
+    if ((!canWait || FairQueue.isSmall(bytes)) && headroom.take(bytes)) {
+      return headroom;
     }
-    return mainRoom.take(bytes) ? mainRoom : null;
+    return appendRoom.take(bytes) ? appendRoom : null;
   }
 
   /** Returns the room for which groups wait when their appends are not taken. */
   QueueRoom appendRoom() {
-    return mainRoom;
+    return appendRoom;
   }
 
   boolean isEmpty() {
@@ -111,7 +111,7 @@ final class WaitingRequests {
 
   /** Fails all requests; none of them was sent. */
   void fail() {
-    mainRoom.dismissWaiters();
+    appendRoom.dismissWaiters();
     for (Outbound outbound = poll(); outbound != null; outbound = poll()) {
       outbound.response().onFailure(true);
     }

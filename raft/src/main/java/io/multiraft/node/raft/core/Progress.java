@@ -362,9 +362,7 @@ final class Progress {
 
   /** The entries of this request did not reach the follower. */
   void undelivered(long correlation) {
-    if (inFlight.find(correlation) >= 0) {
-      undeliveredCorrelation = Math.max(undeliveredCorrelation, correlation);
-    }
+    undeliveredCorrelation = Math.max(undeliveredCorrelation, correlation);
   }
 
   /**

@@ -20,7 +20,12 @@ public sealed interface RaftMessage {
   long term();
 
   /** A message that asks for a {@link Response}. */
-  sealed interface Request extends RaftMessage {}
+  sealed interface Request extends RaftMessage {
+    /** Whether it is an append with log entries. */
+    default boolean hasEntries() {
+      return false;
+    }
+  }
 
   /** A message that answers the {@link Request} with the same correlation. */
   sealed interface Response extends RaftMessage {}
@@ -96,6 +101,11 @@ public sealed interface RaftMessage {
       implements Request {
     public AppendRequest {
       entries = List.copyOf(entries);
+    }
+
+    @Override
+    public boolean hasEntries() {
+      return !entries.isEmpty();
     }
   }
 

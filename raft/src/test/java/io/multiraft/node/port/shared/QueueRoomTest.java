@@ -2,13 +2,14 @@ package io.multiraft.node.port.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.multiraft.node.wire.FrameBatch;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The queue holds two full frames, and is full. */
 class QueueRoomTest {
-  private static final int FRAME = QueueRoom.MIN_RESERVED_BYTES;
+  private static final int FRAME = FrameBatch.MAX_FRAME_BYTES;
 
   private final QueueRoom room = new QueueRoom(2 * FRAME);
   private final List<Integer> told = new ArrayList<>();

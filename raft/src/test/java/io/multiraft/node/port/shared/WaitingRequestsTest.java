@@ -73,10 +73,14 @@ class WaitingRequestsTest {
   /** Refused again and again it would keep its group from everything behind it. */
   @Test
   void acceptsOneOversizedAppendAtATime() {
-    assertThat(waiting.offer(append(1, 10 * LARGE_BYTES))).isTrue();
-    assertThat(waiting.offer(append(2, LARGE_BYTES))).isFalse();
-    waiting.poll();
-    assertThat(waiting.offer(append(2, LARGE_BYTES))).isTrue();
+    WaitingRequests partlyFull = new WaitingRequests(4 * LARGE_BYTES);
+    assertThat(partlyFull.offer(append(1, LARGE_BYTES))).isTrue();
+
+    assertThat(partlyFull.offer(append(2, 10 * LARGE_BYTES))).isTrue();
+    partlyFull.poll();
+    assertThat(partlyFull.offer(append(3, LARGE_BYTES))).isFalse();
+    partlyFull.poll();
+    assertThat(partlyFull.offer(append(3, LARGE_BYTES))).isTrue();
   }
 
   @ParameterizedTest

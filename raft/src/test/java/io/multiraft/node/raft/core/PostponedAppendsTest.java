@@ -103,22 +103,6 @@ class PostponedAppendsTest {
     s.expect("1 -> 2 append 2/1 3/1 4/1 behind 1/1, term 1, commit 1\n");
   }
 
-  /** The connection also reports a postponed append as undelivered. */
-  @Test
-  void postponedAppendDoesNotHideTheLossOfAnEarlierOne() {
-    Progress follower = new Progress(2, 1, 1, 0);
-    follower.accepted(0, 0, 0);
-    follower.sentEntries(1, 0, 1, 10, 0, 0);
-    follower.sentEntries(2, 1, 2, 10, 0, 0);
-    follower.undelivered(1);
-    follower.postponed(2, 100);
-    follower.undelivered(2);
-    follower.sentHeartbeat(3, 0, 0, 50, 10);
-    follower.accepted(3, 0, 60);
-
-    assertThat(follower.hasSkippedEntries(50)).isTrue();
-  }
-
   @Test
   void postponedAppendHasNotAnnouncedItsCommitIndex() {
     Progress follower = new Progress(2, 2, 1, 0);
