@@ -163,7 +163,7 @@ func (l *loads) runNeighbours(outstanding int, duration time.Duration) (result, 
 		if err != nil {
 			return result{}, err
 		}
-		l.neighbours = newNeighbours(l.client, &client{all: quiet, groups: l.client.groups})
+		l.neighbours = newNeighbours(l.client, &client{all: quiet, groups: l.client.groups}, len(l.client.groups))
 	}
 	return l.neighbours.run(outstanding, l.load.valueBytes, duration)
 }

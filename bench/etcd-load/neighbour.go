@@ -13,34 +13,39 @@ const (
 	quietPause = 5 * time.Millisecond
 )
 
-// neighbours are a busy and a quiet client, with a group each. In etcd they share the store.
+// neighbours are a quiet client with the last group, and a busy one with all others. In etcd they
+// share the store.
 type neighbours struct {
 	busy  *workload
 	quiet *slot
 }
 
-func newNeighbours(busy, quiet store) *neighbours {
-	load := newWorkload(busy, 1)
+func newNeighbours(busy, quiet store, groups int) *neighbours {
+	load := newWorkload(busy, groups-1)
 	load.keyPrefix = "busy-"
-	return &neighbours{load, &slot{store: quiet, group: 1, key: "quiet", value: make([]byte, valueBytes)}}
+	return &neighbours{load, &slot{store: quiet, group: groups - 1, key: "quiet", value: make([]byte, valueBytes)}}
 }
 
-// shareLeader lets the server that leads the first group lead the second, too. Their entries then
-// use the same connections.
+// shareLeader lets the server that leads the first group lead all. Their entries then use the same
+// connections.
 func shareLeader(c *client) error {
 	if len(c.groups) < 2 {
 		return errors.New("neighbours need two groups")
 	}
-	servers := c.all.Endpoints()
-	wanted, err := findLeader(c.groups[0], c.all, servers)
+	wanted, err := findLeader(c.groups[0], c.all, c.all.Endpoints())
 	if err != nil {
 		return err
 	}
-	current, err := findLeader(c.groups[1], c.all, servers)
+	return forEach(len(c.groups), groupsAtOnce, func(group int) error { return moveLeader(c, c.groups[group], wanted) })
+}
+
+func moveLeader(c *client, named context.Context, wanted int) error {
+	servers := c.all.Endpoints()
+	current, err := findLeader(named, c.all, servers)
 	if err != nil || current == wanted {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(c.groups[1], attemptTimeout)
+	ctx, cancel := context.WithTimeout(named, attemptTimeout)
 	defer cancel()
 	status, err := c.all.Status(ctx, servers[wanted])
 	if err == nil {

@@ -8,7 +8,7 @@ import (
 
 func TestNeighboursCountBusyPutsAndTimeQuietOnes(t *testing.T) {
 	busy, quiet := &oneKey{}, &oneKey{}
-	pair := newNeighbours(busy, quiet)
+	pair := newNeighbours(busy, quiet, 2)
 	for len(busy.versions) == 0 || len(quiet.versions) == 0 {
 		busyBefore, quietBefore := len(busy.versions), len(quiet.versions)
 		seen, err := pair.run(1, 1024, time.Millisecond)
@@ -27,9 +27,16 @@ func TestNeighboursCountBusyPutsAndTimeQuietOnes(t *testing.T) {
 	}
 }
 
+func TestTheBusyNeighbourHasAllGroupsButTheLast(t *testing.T) {
+	pair := newNeighbours(&oneKey{}, &oneKey{}, 1000)
+	if pair.busy.groups != 999 || pair.quiet.group != 999 {
+		t.Errorf("%d busy groups; the quiet one is %d", pair.busy.groups, pair.quiet.group)
+	}
+}
+
 func TestFailuresOfTheQuietNeighbourCount(t *testing.T) {
 	quiet := &oneKey{failure: errors.New("refused")}
-	pair := newNeighbours(&oneKey{}, quiet)
+	pair := newNeighbours(&oneKey{}, quiet, 2)
 	for len(quiet.versions) == 0 {
 		if seen, err := pair.run(1, valueBytes, time.Millisecond); err != nil || seen.failures != len(quiet.versions) {
 			t.Fatalf("%d failures, error %v", seen.failures, err)

@@ -13,23 +13,33 @@ import (
 	"time"
 )
 
-const usage = `Usage: bench/slow [--sync TIME] [--round-trip TIME] COMMAND [ARGUMENT...]
+const usage = `Usage: bench/slow [--sync TIME] [--round-trip TIME] [--mbits N] COMMAND [ARGUMENT...]
 Runs a command as if the disk and the network were slower. Needs Linux 5.19.
   --sync TIME         Each fsync and fdatasync takes this much longer, such as 2ms.
-  --round-trip TIME   So does each round trip on 127.0.0.1. The command gets a network
-                        of its own, without the internet. Needs root and the program ip.
+  --round-trip TIME   So does each round trip on 127.0.0.1.
+  --mbits N           Each TCP connection there carries N Mbit/s in each direction.
+With the last two, the command gets a network of its own, without the internet.
+That needs root and the program ip.
 `
+
+// slowness has zeros for what stays as it is.
+type slowness struct {
+	sync, roundTrip time.Duration
+	megabits        uint
+}
 
 func main() {
 	flag.Usage = func() { fmt.Fprint(os.Stderr, usage) }
-	sync := flag.Duration("sync", 0, "")
-	roundTrip := flag.Duration("round-trip", 0, "")
+	var slow slowness
+	flag.DurationVar(&slow.sync, "sync", 0, "")
+	flag.DurationVar(&slow.roundTrip, "round-trip", 0, "")
+	flag.UintVar(&slow.megabits, "mbits", 0, "")
 	flag.Parse()
-	if flag.NArg() == 0 || *sync < 0 || *roundTrip < 0 {
+	if flag.NArg() == 0 || slow.sync < 0 || slow.roundTrip < 0 {
 		flag.Usage()
 		os.Exit(2)
 	}
-	os.Exit(exitCode(run(*sync, *roundTrip, flag.Args())))
+	os.Exit(exitCode(run(slow, flag.Args())))
 }
 
 func exitCode(err error) int {
@@ -44,15 +54,15 @@ func exitCode(err error) int {
 	return 0
 }
 
-func run(sync, roundTrip time.Duration, words []string) error {
+func run(slow slowness, words []string) error {
 	runtime.LockOSThread() // the command inherits the network and the filter from this thread
-	if roundTrip > 0 {
-		if err := delayPackets(roundTrip / 2); err != nil {
-			return fmt.Errorf("--round-trip: %w", err)
+	if slow.roundTrip > 0 || slow.megabits > 0 {
+		if err := delayPackets(slow.roundTrip/2, slow.megabits); err != nil {
+			return fmt.Errorf("the network cannot be slowed: %w", err)
 		}
 	}
-	if sync > 0 {
-		if err := delaySyncs(sync); err != nil {
+	if slow.sync > 0 {
+		if err := delaySyncs(slow.sync); err != nil {
 			return fmt.Errorf("--sync: %w", err)
 		}
 	}

@@ -30,8 +30,9 @@ ip rule delete priority 0
 `
 
 // delayPackets moves this thread to a new network, in which TCP packets to 127.0.0.1 are delayed.
+// Their rate is limited too, unless megabits is 0.
 // Unlike netem, which some kernels lack, that takes only a TUN device.
-func delayPackets(by time.Duration) error {
+func delayPackets(by time.Duration, megabits uint) error {
 	if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 		return fmt.Errorf("creating a network namespace needs root: %w", err)
 	}
@@ -47,6 +48,9 @@ func delayPackets(by time.Duration) error {
 			fail(fmt.Errorf("a packet cannot be delivered: %w", err))
 		}
 	})
+	if megabits > 0 {
+		send = limit(megabits, send)
+	}
 	go func() {
 		packet := make([]byte, maxPacketBytes)
 		for {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"io"
 	"net"
 	"os"
 	"os/exec"
@@ -16,12 +17,12 @@ import (
 const added = 100 * time.Millisecond
 
 // runAgain runs the calling test in a slowed process; there it returns false.
-func runAgain(t *testing.T, sync, roundTrip time.Duration) bool {
+func runAgain(t *testing.T, slow slowness) bool {
 	if os.Getenv("SLOWED") != "" {
 		return false
 	}
 	t.Setenv("SLOWED", "yes")
-	err := run(sync, roundTrip, []string{os.Args[0], "-test.run=^" + t.Name() + "$"})
+	err := run(slow, []string{os.Args[0], "-test.run=^" + t.Name() + "$"})
 	// Without root or TUN, or below another filter with a listener.
 	for _, cause := range []error{os.ErrPermission, os.ErrNotExist, syscall.EBUSY} {
 		if errors.Is(err, cause) {
@@ -49,7 +50,7 @@ func checkSlow(t *testing.T, action func() error) {
 }
 
 func TestSyncsAreDelayed(t *testing.T) {
-	if runAgain(t, added, 0) {
+	if runAgain(t, slowness{sync: added}) {
 		return
 	}
 	file, err := os.Create(filepath.Join(t.TempDir(), "file"))
@@ -60,7 +61,7 @@ func TestSyncsAreDelayed(t *testing.T) {
 }
 
 func TestRoundTripsAreDelayed(t *testing.T) {
-	if runAgain(t, 0, added) {
+	if runAgain(t, slowness{roundTrip: added}) {
 		return
 	}
 	server, err := net.Listen("tcp", "127.0.0.1:0")
@@ -70,6 +71,46 @@ func TestRoundTripsAreDelayed(t *testing.T) {
 		_, err := net.DialTimeout("tcp", server.Addr().String(), time.Minute)
 		return err
 	})
+}
+
+func TestBandwidthIsLimited(t *testing.T) {
+	if runAgain(t, slowness{megabits: 80}) {
+		return
+	}
+	const bytes = 1_000_000 + maxPacketBytes // nothing waits for the last packet
+	server, err := net.Listen("tcp", "127.0.0.1:0")
+	check(t, err)
+	defer server.Close()
+	sender, err := net.Dial("tcp", server.Addr().String())
+	check(t, err)
+	defer sender.Close()
+	receiver, err := server.Accept()
+	check(t, err)
+	defer receiver.Close()
+	checkSlow(t, func() error {
+		go sender.Write(make([]byte, bytes))
+		_, err := io.CopyN(io.Discard, receiver, bytes)
+		return err
+	})
+}
+
+func TestAFullFlowDoesNotHoldUpAnother(t *testing.T) {
+	const ipv4, sourcePort, number = 0x45, 20, 24
+	passed := make(chan byte)
+	send := limit(1, func(packet []byte) { passed <- packet[number] })
+	packet := func(port, n byte, bytes int) []byte {
+		made := make([]byte, bytes)
+		made[0], made[sourcePort], made[number] = ipv4, port, n
+		return made
+	}
+	send(packet(1, 1, 100))
+	send(packet(1, 2, 10<<20)) // for over a minute
+	send(packet(1, 3, 100))
+	first := []byte{<-passed, <-passed}
+	send(packet(2, 4, 100))
+	if all := append(first, <-passed); !slices.Equal(all, []byte{1, 2, 4}) {
+		t.Error(all)
+	}
 }
 
 func TestItemsKeepTheirOrder(t *testing.T) {
@@ -86,7 +127,7 @@ func TestItemsKeepTheirOrder(t *testing.T) {
 func TestSignalsReachTheCommand(t *testing.T) {
 	for _, name := range []string{"INT", "TERM", "HUP"} {
 		script := "sleep 60 & trap 'kill -9 $!; exit 7' " + name + "; kill -" + name + " $PPID; wait"
-		if code := exitCode(run(0, 0, []string{"sh", "-c", script})); code != 7 {
+		if code := exitCode(run(slowness{}, []string{"sh", "-c", script})); code != 7 {
 			t.Errorf("%s: %d", name, code)
 		}
 	}
@@ -94,7 +135,7 @@ func TestSignalsReachTheCommand(t *testing.T) {
 
 func TestTheExitCodeIsThatOfTheCommand(t *testing.T) {
 	for script, wanted := range map[string]int{"exit 0": 0, "exit 3": 3, "kill -9 $$": 137} {
-		if code := exitCode(run(0, 0, []string{"sh", "-c", script})); code != wanted {
+		if code := exitCode(run(slowness{}, []string{"sh", "-c", script})); code != wanted {
 			t.Errorf("%s: %d", script, code)
 		}
 	}

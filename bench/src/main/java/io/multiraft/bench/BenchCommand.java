@@ -51,6 +51,7 @@ public final class BenchCommand implements Callable<Integer> {
               + " rollout (restarts with these keys), failover (the server that leads fails),"
               + " puts-8k, puts-128k, puts-1m, gets-128k (values of this size),"
               + " neighbour-1, neighbour-512, neighbour-8k, neighbour-128k (puts, and how long those to a quiet group take),"
+              + " neighbour-thousand (the same with 999 busy groups),"
               + " clients-512, clients-gets-512 (puts and gets of so many clients, each with its own connections),"
               + " mixed-4, mixed-64 (nine gets to one put), events-1, events-64 (puts until a watch has them), fan-out-1 (until 100 have), new-watches-64,"
               + " renewals-1, renewals-64 (of leases), locks-1, locks-16.")
