@@ -25,6 +25,9 @@ final class SimulatedChannel extends AbstractChannel {
   interface Wire {
     void send(byte[] bytes);
 
+    /** Returns false if the send buffer has room. Otherwise the action runs once it has. */
+    boolean awaitRoom(Runnable action);
+
     void closed();
   }
 
@@ -53,6 +56,7 @@ final class SimulatedChannel extends AbstractChannel {
   private Wire wire;
   private boolean open = true;
   private boolean wantsToRead;
+  private boolean full;
 
   SimulatedChannel(long number, InetSocketAddress remote) {
     super(null, new Id(number));
@@ -95,8 +99,9 @@ final class SimulatedChannel extends AbstractChannel {
 
   @Override
   protected void doWrite(ChannelOutboundBuffer in) throws IOException {
-    for (Object message = in.current(); message != null; message = in.current()) {
+    for (Object message = in.current(); message != null && !full; message = in.current()) {
       wire.send(ByteBufUtil.getBytes((ByteBuf) message));
+      full = wire.awaitRoom(((SimulatedUnsafe) unsafe())::writeMore);
       in.remove();
     }
   }
@@ -127,12 +132,19 @@ final class SimulatedChannel extends AbstractChannel {
 
   @Override
   protected AbstractUnsafe newUnsafe() {
-    return new AbstractUnsafe() {
-      @Override
-      public void connect(SocketAddress to, SocketAddress from, ChannelPromise promise) {
-        promise.setFailure(new UnsupportedOperationException());
-      }
-    };
+    return new SimulatedUnsafe();
+  }
+
+  private final class SimulatedUnsafe extends AbstractUnsafe {
+    @Override
+    public void connect(SocketAddress to, SocketAddress from, ChannelPromise promise) {
+      promise.setFailure(new UnsupportedOperationException());
+    }
+
+    void writeMore() {
+      full = false;
+      flush0();
+    }
   }
 
   @Override

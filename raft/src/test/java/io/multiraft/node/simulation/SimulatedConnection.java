@@ -10,6 +10,7 @@ import java.util.Deque;
 /** One connection: two streams of bytes, each in order. */
 final class SimulatedConnection {
   private static final int FIRST_PORT = 10_000;
+  private static final int SEND_BUFFER_BYTES = 128 << 10;
   private static final byte[] END = {};
 
   private final SimulatedNetwork network;
@@ -145,6 +146,15 @@ final class SimulatedConnection {
       } else {
         put(bytes);
       }
+    }
+
+    @Override
+    public boolean awaitRoom(Runnable action) {
+      long wait = sentNanos - network.sendingNanos(SEND_BUFFER_BYTES) - world.nowNanos();
+      if (wait > 0) {
+        world.after(wait, () -> back().loop.execute(action));
+      }
+      return wait > 0;
     }
 
     private void put(byte[] bytes) {

@@ -66,7 +66,7 @@ final class SimulatedNetwork {
     latencyNanos = meanLatencyNanos;
   }
 
-  /** For each direction of each connection. */
+  /** For each direction of each connection. Senders wait while their send buffer is full. */
   void limitBandwidth(long bytesPerSecond) {
     nanosPerByte = 1_000 * World.MILLI / bytesPerSecond;
   }

@@ -10,22 +10,34 @@ import java.util.Queue;
  * their order. Filled by any thread, emptied by one.
  */
 final class FairQueue {
-  private static final int MAX_SMALL_BYTES = 16 << 10;
+  /** The groups whose next request has at most so many bytes, and fits no smaller class. */
+  private static final class SizeClass {
+    final long maxBytes;
+    final Queue<Queue<Outbound>> groups = new ArrayDeque<>();
+
+    /** When it may send next, in virtual time. */
+    long startTag;
+
+    SizeClass(long maxBytes) {
+      this.maxBytes = maxBytes;
+    }
+  }
 
   private final MpscQueue<Outbound> added = new MpscQueue<>();
 
-  /** No queue is empty. Each is in one of the two lines, by the size of its next request. */
+  /** No queue is empty, and each is in one class. */
   private final Map<Integer, Queue<Outbound>> byGroup = new HashMap<>();
 
-  private final Queue<Queue<Outbound>> small = new ArrayDeque<>();
-  private final Queue<Queue<Outbound>> large = new ArrayDeque<>();
+  private final SizeClass[] classes = {
+    new SizeClass(1 << 10),
+    new SizeClass(4 << 10),
+    new SizeClass(16 << 10),
+    new SizeClass(64 << 10),
+    new SizeClass(Long.MAX_VALUE)
+  };
 
-  /** After a large request, small ones may take as many bytes before the next. */
-  private long smallCreditBytes;
-
-  static boolean isSmall(long bytes) {
-    return bytes <= MAX_SMALL_BYTES;
-  }
+  /** In bytes: the start tag of the last request. */
+  private long virtualTime;
 
   void add(Outbound request) {
     added.add(request);
@@ -36,23 +48,33 @@ final class FairQueue {
   }
 
   /**
-   * Groups take turns with one request each, until the queue is empty. Small requests have a line
-   * of their own, or they would wait for a large one of each busy group.
+   * Until the queue is empty, size classes get equal bytes (start-time fair queueing), and the
+   * groups of a class take turns with one request each. So a small request does not wait for a
+   * large one of each busy group.
    */
   void takeTurns() {
     for (Outbound request = added.poll(); request != null; request = added.poll()) {
       Queue<Outbound> group = byGroup.get(request.groupId());
       if (group == null) {
         group = new ArrayDeque<>(1);
+        group.add(request);
         byGroup.put(request.groupId(), group);
-        lineFor(request).add(group);
+        lineUp(group);
+      } else {
+        group.add(request);
       }
-      group.add(request);
     }
   }
 
-  private Queue<Queue<Outbound>> lineFor(Outbound request) {
-    return isSmall(request.bytes()) ? small : large;
+  private void lineUp(Queue<Outbound> group) {
+    long bytes = group.element().bytes();
+    for (SizeClass sizeClass : classes) {
+      if (bytes <= sizeClass.maxBytes) {
+        sizeClass.startTag = Math.max(sizeClass.startTag, virtualTime); // idle time earns nothing
+        sizeClass.groups.add(group);
+        return;
+      }
+    }
   }
 
   /** Returns the next request, null if there is none. */
@@ -61,15 +83,36 @@ final class FairQueue {
       return added.poll();
     }
     takeTurns();
-    boolean takesSmall = large.isEmpty() || (smallCreditBytes > 0 && !small.isEmpty());
-    Queue<Outbound> group = (takesSmall ? small : large).remove();
+    SizeClass next = nextClass();
+    Queue<Outbound> group = next.groups.remove();
     Outbound request = group.remove();
-    smallCreditBytes = takesSmall ? smallCreditBytes - request.bytes() : request.bytes();
+    virtualTime = next.startTag;
+    next.startTag += request.bytes();
     if (group.isEmpty()) {
       byGroup.remove(request.groupId());
     } else {
-      lineFor(group.element()).add(group);
+      lineUp(group);
+    }
+    if (byGroup.isEmpty()) {
+      forgetShares();
     }
     return request;
+  }
+
+  private SizeClass nextClass() {
+    SizeClass next = null;
+    for (SizeClass sizeClass : classes) {
+      if (!sizeClass.groups.isEmpty() && (next == null || sizeClass.startTag < next.startTag)) {
+        next = sizeClass;
+      }
+    }
+    return next;
+  }
+
+  private void forgetShares() {
+    virtualTime = 0;
+    for (SizeClass sizeClass : classes) {
+      sizeClass.startTag = 0;
+    }
   }
 }

@@ -44,6 +44,11 @@ final class QueueRoom {
     return false;
   }
 
+  /** Returns 1 if the queue is empty, and 0 or less if it is full. */
+  double freeShare() {
+    return 1 - (double) usedBytes.get() / maxBytes;
+  }
+
   /** Ends the group's reservation, if any. Returns whether the request has taken its place. */
   boolean takeReserved(int groupId, long bytes) {
     Reservation reserved = contended ? removeReservation(groupId) : null;

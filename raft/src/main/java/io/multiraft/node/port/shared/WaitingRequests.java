@@ -6,6 +6,8 @@ package io.multiraft.node.port.shared;
  * entries take turns. Filled by any thread, emptied on the connection's event loop.
  */
 final class WaitingRequests {
+  private static final int MAX_SMALL_BYTES = 16 << 10;
+
   private final MpscQueue<Outbound> bodiless = new MpscQueue<>();
   private final FairQueue entries = new FairQueue();
 
@@ -58,10 +60,15 @@ final class WaitingRequests {
     if (canWait && appendRoom.takeReserved(outbound.groupId(), bytes)) {
       return appendRoom;
     }
-    if ((!canWait || FairQueue.isSmall(bytes)) && headroom.take(bytes)) {
+    if ((!canWait || isSmall(bytes)) && headroom.take(bytes)) {
       return headroom;
     }
     return appendRoom.take(bytes) ? appendRoom : null;
+  }
+
+  /** A dynamic threshold: the fuller the headroom, the smaller the appends that it is kept for. */
+  private boolean isSmall(long bytes) {
+    return bytes <= MAX_SMALL_BYTES * headroom.freeShare();
   }
 
   /** Returns the room for which groups wait when their appends are not taken. */

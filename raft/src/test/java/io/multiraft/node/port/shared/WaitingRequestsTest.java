@@ -92,11 +92,14 @@ class WaitingRequestsTest {
     assertThat(waiting.offer(small ? append(3, SMALL_BYTES) : request(LARGE_BYTES))).isTrue();
   }
 
+  /** They get their half, and the headroom until 10/16 of it are left. */
   @Test
-  void smallAppendsMayUseAllTheRoom() {
-    assertThat(waiting.offer(append(1, SMALL_BYTES))).isTrue();
-    assertThat(waiting.offer(append(2, SMALL_BYTES))).isTrue();
-    assertThat(waiting.offer(append(3, SMALL_BYTES))).isFalse();
+  void smallAppendsLeaveRoomForSmallerOnes() {
+    WaitingRequests queue = new WaitingRequests(2 * 100 * SMALL_BYTES);
+
+    assertThat(IntStream.range(0, 200).filter(id -> queue.offer(append(id, SMALL_BYTES))))
+        .hasSize(100 + 38);
+    assertThat(queue.offer(append(200, SMALL_BYTES / 2))).isTrue();
   }
 
   @Test
@@ -172,12 +175,13 @@ class WaitingRequestsTest {
     assertThat(pollAll()).containsExactly(sent.get(1), again, sent.get(2));
   }
 
-  @Test
-  void smallRequestOvertakesTheLargeOnesOfOtherGroups() {
-    List<Outbound> large = commands(LARGE_BYTES, 1, 2, 3);
+  @ParameterizedTest
+  @ValueSource(ints = {500, 2_000, 8_000, 32_000})
+  void requestOvertakesThoseOfOtherGroupsThatAreFourTimesAsLarge(int bytes) {
+    List<Outbound> large = commands(4 * bytes, 1, 2, 3);
     waiting.saturated();
     waiting.poll();
-    Outbound small = commands(SMALL_BYTES, 4).get(0);
+    Outbound small = commands(bytes, 4).get(0);
 
     assertThat(pollAll()).containsExactly(small, large.get(1), large.get(2));
   }
@@ -190,7 +194,30 @@ class WaitingRequestsTest {
 
     assertThat(pollAll())
         .map(Outbound::groupId)
-        .containsExactly(21, 1, 2, 3, 22, 4, 5, 6, 23, 7, 8);
+        .containsExactly(1, 21, 2, 3, 22, 4, 5, 23, 6, 7, 8);
+  }
+
+  @Test
+  void idleSizeClassSavesUpNoShare() {
+    commands(LARGE_BYTES, 21, 22, 23, 24, 25);
+    waiting.saturated();
+    IntStream.range(0, 3).forEach(any -> waiting.poll());
+    commands(SMALL_BYTES, 1, 2, 3, 4, 5);
+
+    assertThat(pollAll()).map(Outbound::groupId).containsExactly(1, 2, 3, 24, 4, 5, 25);
+  }
+
+  @Test
+  void bytesOfAnEarlierSaturationDoNotCount() {
+    commands(SMALL_BYTES, 1, 2, 3);
+    waiting.saturated();
+    pollAll();
+
+    commands(LARGE_BYTES, 21);
+    commands(SMALL_BYTES, 1);
+    waiting.saturated();
+
+    assertThat(pollAll()).map(Outbound::groupId).containsExactly(1, 21);
   }
 
   @Test
