@@ -69,6 +69,9 @@ final class Faults {
     network.weather(
         world.chance(0.7) ? world.random().nextDouble() * 0.05 : 0,
         50 * World.MICRO + world.skewed(5 * World.MILLI));
+    if (world.hasBursts() && world.chance(0.7)) {
+      network.limitBandwidth(world.random().nextLong(4_000_000, 40_000_000));
+    }
     scheduleNext();
   }
 
