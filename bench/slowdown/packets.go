@@ -29,6 +29,12 @@ ip rule add priority 2 table local
 ip rule delete priority 0
 `
 
+// Large packets would fill a flow's queue. BBR would overrate the flow, and lose many packets.
+const limitedRoutes = routes + `
+ip link set slow mtu 9000
+ip route replace 127.0.0.0/8 dev slow src 127.0.0.1 table 1 congctl cubic
+`
+
 // delayPackets moves this thread to a new network, in which TCP packets to 127.0.0.1 are delayed.
 // Their rate is limited too, unless megabits is 0.
 // Unlike netem, which some kernels lack, that takes only a TUN device.
@@ -40,16 +46,17 @@ func delayPackets(by time.Duration, megabits uint) error {
 	if err != nil {
 		return fmt.Errorf("/dev/net/tun: %w", err)
 	}
-	if output, err := exec.Command("sh", "-ec", routes).CombinedOutput(); err != nil {
-		return fmt.Errorf("%w: %s", err, bytes.TrimSpace(output))
-	}
 	send := delay(by, func(packet []byte) {
 		if _, err := unix.Write(tun, packet); err != nil {
 			fail(fmt.Errorf("a packet cannot be delivered: %w", err))
 		}
 	})
+	script := routes
 	if megabits > 0 {
-		send = limit(megabits, send)
+		script, send = limitedRoutes, limit(megabits, send)
+	}
+	if output, err := exec.Command("sh", "-ec", script).CombinedOutput(); err != nil {
+		return fmt.Errorf("%w: %s", err, bytes.TrimSpace(output))
 	}
 	go func() {
 		packet := make([]byte, maxPacketBytes)

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"os"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -94,23 +96,27 @@ func TestBandwidthIsLimited(t *testing.T) {
 	})
 }
 
-func TestAFullFlowDoesNotHoldUpAnother(t *testing.T) {
-	const ipv4, sourcePort, number = 0x45, 20, 24
-	passed := make(chan byte)
-	send := limit(1, func(packet []byte) { passed <- packet[number] })
-	packet := func(port, n byte, bytes int) []byte {
-		made := make([]byte, bytes)
-		made[0], made[sourcePort], made[number] = ipv4, port, n
-		return made
-	}
-	send(packet(1, 1, 100))
-	send(packet(1, 2, 10<<20)) // for over a minute
-	send(packet(1, 3, 100))
-	first := []byte{<-passed, <-passed}
-	send(packet(2, 4, 100))
-	if all := append(first, <-passed); !slices.Equal(all, []byte{1, 2, 4}) {
-		t.Error(all)
-	}
+func TestEachFlowHasItsOwnQueue(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) { // with a clock of its own
+		const ipv4, sourcePort = 0x45, 20
+		start := time.Now()
+		passed := make(chan string, 10)
+		send := limit(1, func(packet []byte) { passed <- fmt.Sprint(packet[sourcePort], " at ", time.Since(start)) })
+		for _, port := range []byte{1, 1, 1, 2} {
+			packet := make([]byte, 5000)
+			packet[0], packet[sourcePort] = ipv4, port
+			send(packet)
+			synctest.Wait()
+		}
+		time.Sleep(time.Second)
+		var all []string
+		for len(passed) > 0 {
+			all = append(all, <-passed)
+		}
+		if !slices.Equal(all, []string{"1 at 0s", "2 at 0s", "1 at 40ms"}) {
+			t.Error(all)
+		}
+	})
 }
 
 func TestItemsKeepTheirOrder(t *testing.T) {

@@ -74,7 +74,7 @@ record Sheet(
           new Sheet("neighbour-8k", Request.NEIGHBOUR, 2, 512, 0, 8 << 10, false, ETCD_API),
           new Sheet("neighbour-128k", Request.NEIGHBOUR, 2, 64, 0, 128 << 10, false, ETCD_API),
           new Sheet(
-              "neighbour-thousand", Request.NEIGHBOUR, 1_000, 2_048, 0, 8 << 10, false, ETCD_API),
+              "neighbour-thousand", Request.NEIGHBOUR, 1_000, 1_024, 0, 8 << 10, false, ETCD_API),
           new Sheet("hundred-512", Request.PUT, 100, 512, Set.of(LIBRARY, JRAFT)),
           new Sheet("thousand-1024", Request.PUT, 1_000, 1_024, Set.of(MULTIRAFT, LIBRARY)));
 
