@@ -18,10 +18,10 @@ package io.multiraft.node.port;
  *     for frames and gRPC requests, which may take up to twice as long
  * @param maxUnansweredRequests unanswered Raft requests of one connection; at the limit, reading
  *     pauses until half of them are answered. 64 commands that a node forwards count as one
- * @param maxPendingBytesPerPeer bytes that may wait for one outgoing connection; large appends get
- *     half of them. Beyond that, leaders wait for room, and other requests fail. Heartbeats and
- *     votes have a separate limit of this size; forwarded commands count against their groups
- *     instead
+ * @param maxPendingBytesPerPeer bytes that may wait for one outgoing connection; half of them are
+ *     kept for small appends and other requests. Beyond that, leaders wait for room, and other
+ *     requests fail. Heartbeats and votes have a separate limit of this size; forwarded commands
+ *     count against their groups instead
  */
 public record PortLimits(
     int maxConnections,

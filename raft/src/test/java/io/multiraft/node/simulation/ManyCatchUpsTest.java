@@ -3,6 +3,7 @@ package io.multiraft.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.RaftServer;
+import io.multiraft.node.port.PortLimits;
 import io.multiraft.node.raft.core.CatchUpLimit;
 import io.multiraft.node.wire.MessageType;
 import io.multiraft.node.wire.RequestFrame;
@@ -29,12 +30,16 @@ class ManyCatchUpsTest {
   private static final int MAX_APPEND_BYTES = 200 << 10;
   private static final int MAX_IN_FLIGHT_BYTES = 8 << 20;
 
-  private final ThreeNodes nodes = new ThreeNodes(false, Long.MAX_VALUE);
+  private ThreeNodes nodes;
 
-  ManyCatchUpsTest() throws IOException {}
-
-  @Test
-  void groupsShareOneWindowAndAllCatchUp() throws IOException {
+  private void writeWithoutThirdNode(int queueBytes) throws IOException {
+    nodes =
+        new ThreeNodes(false, Long.MAX_VALUE) {
+          @Override
+          public int maxPendingBytesPerPeer() {
+            return queueBytes;
+          }
+        };
     nodes.leadGroupsOnFirstNode(GROUPS);
     nodes.nodes.get(3).kill();
     nodes.idle(10);
@@ -45,6 +50,21 @@ class ManyCatchUpsTest {
       }
     }
     nodes.idle(10);
+  }
+
+  @Test
+  void appendsThatWaitForTheConnectionTakeNoneOfTheWindow() throws IOException {
+    writeWithoutThirdNode(FIRST_COMMAND_BYTES);
+
+    nodes.nodes.get(3).start();
+    nodes.idle(70); // less than requests count in the window
+
+    assertThat(IntStream.rangeClosed(1, GROUPS)).allMatch(this::hasCaughtUp);
+  }
+
+  @Test
+  void groupsShareOneWindowAndAllCatchUp() throws IOException {
+    writeWithoutThirdNode(PortLimits.DEFAULT.maxPendingBytesPerPeer());
 
     Set<Integer> unanswered = new HashSet<>();
     AtomicInteger bytes = new AtomicInteger();

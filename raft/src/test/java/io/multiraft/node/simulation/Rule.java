@@ -5,6 +5,8 @@ enum Rule {
   MESSAGE_LOST,
   MESSAGE_DELAYED,
   CONNECTION_BROKEN,
+  /** So much waits for a narrow link that its channel takes no more. */
+  CONNECTION_SATURATED,
   LATE_BEHIND_NEWER_CONNECTION,
   ONE_WAY_CUT,
   NODE_CUT_OFF,

@@ -152,6 +152,9 @@ final class SimulatedConnection {
     public boolean awaitRoom(Runnable action) {
       long wait = sentNanos - network.sendingNanos(SEND_BUFFER_BYTES) - world.nowNanos();
       if (wait > 0) {
+        if (!back().receiver.isWritable()) {
+          network.counts().add(Rule.CONNECTION_SATURATED);
+        }
         world.after(wait, () -> back().loop.execute(action));
       }
       return wait > 0;

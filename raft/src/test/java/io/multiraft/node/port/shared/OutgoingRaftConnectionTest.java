@@ -42,6 +42,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -118,6 +119,40 @@ class OutgoingRaftConnectionTest {
       connections.awaitRoom(neverDialed, 2, 1, told::countDown);
 
       assertThat(told.await(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)).isTrue();
+    }
+  }
+
+  /** A failure would count as the loss of entries, and hide that of earlier ones. */
+  @Test
+  void appendThatMustWaitForRoomHasNoResult() throws Exception {
+    try (SocketTransport transport = new SocketTransport(1);
+        PeerConnections connections =
+            new PeerConnections(transport, peering, RandomGenerator::getDefault)) {
+      String neverDialed = "127.0.0.1:1";
+      int bytes = peering.limits().maxPendingBytesPerPeer();
+      AtomicInteger results = new AtomicInteger();
+      PeerResponse counting =
+          new PeerResponse() {
+            @Override
+            public void onResponse(ResponseFrame response) {
+              results.incrementAndGet();
+            }
+
+            @Override
+            public void onFailure(boolean surelyNotSent) {
+              results.incrementAndGet();
+            }
+          };
+      Callable<Boolean> sendWithoutRoom =
+          () -> {
+            connections.awaitRoom(neverDialed, 1, bytes, () -> {});
+            return connections.send(
+                neverDialed, Optional.of(peer), 2, new UnsentAppend(bytes), counting);
+          };
+
+      // On the loop, the reservation cannot expire in between.
+      assertThat(transport.nextLoop().submit(sendWithoutRoom).get()).isFalse();
+      assertThat(transport.nextLoop().submit(results::get).get()).isZero();
     }
   }
 

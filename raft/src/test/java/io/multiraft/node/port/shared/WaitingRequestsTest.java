@@ -39,31 +39,8 @@ class WaitingRequestsTest {
         null);
   }
 
-  /** Its sender waits for room. */
   private static Outbound append(int groupId, int bytes) {
-    return new Outbound(Optional.empty(), groupId, new Append(bytes), null);
-  }
-
-  private record Append(long bytes) implements PeerRequest {
-    @Override
-    public boolean hasBody() {
-      return true;
-    }
-
-    @Override
-    public boolean canWaitForRoom() {
-      return true;
-    }
-
-    @Override
-    public RequestFrame legacy() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public RequestFrame extended(int groupId, long requestId) {
-      throw new UnsupportedOperationException();
-    }
+    return new Outbound(Optional.empty(), groupId, new UnsentAppend(bytes), null);
   }
 
   private static LogEntry entry(int bytes) {
