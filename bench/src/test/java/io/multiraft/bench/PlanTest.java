@@ -20,6 +20,7 @@ class PlanTest {
             List.of("MULTIRAFT 1", "MULTIRAFT 2", "ETCD 1", "ETCD 2"),
             List.of("LIBRARY 1", "LIBRARY 100", "LIBRARY 1000", "SINGLE 1", "JRAFT 1", "RATIS 1"),
             List.of("MULTIRAFT 1000"),
+            List.of("ETCD 1000"),
             List.of("JRAFT 100"));
     assertThat(plan.coldStarts()).isEmpty();
   }
