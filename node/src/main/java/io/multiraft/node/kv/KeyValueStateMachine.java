@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -58,7 +59,7 @@ public final class KeyValueStateMachine
   private final LeaseHolders leaseHolders;
   private final RecentUse serializableReads = new RecentUse();
   private final LongSupplier nanoClock;
-  private final Sweeper sweeper = new Sweeper(Sweeper.SHARED_THREAD, this::freeCompacted);
+  private final Sweeper sweeper;
   private volatile long leasesSinceTerm;
 
   /** The newest revision that a client has seen, applied here or not. Not replicated. */
@@ -68,9 +69,9 @@ public final class KeyValueStateMachine
   private final AtomicLong revisionFromOthers = new AtomicLong();
 
   /** Replaced by {@link #restore}, so a read must take it only once. */
-  private volatile RevisionStore store = new RevisionStore().onUnpinned(sweeper::schedule);
+  private volatile RevisionStore store;
 
-  private final StoreListeners listeners = new StoreListeners(store.revision(), sweeper::schedule);
+  private final StoreListeners listeners;
 
   private volatile Map<String, Object> standing = describe(Quota.DEFAULT, 0, ClientList.NONE);
   private Quota shownQuota = Quota.DEFAULT;
@@ -88,9 +89,20 @@ public final class KeyValueStateMachine
    * @param nanoClock the clock for leases; not replicated
    */
   public KeyValueStateMachine(int groupId, LeaseHolders leaseHolders, LongSupplier nanoClock) {
+    this(groupId, leaseHolders, nanoClock, Sweeper.SHARED_THREAD);
+  }
+
+  /**
+   * @param background frees compacted versions, and wakes the listeners that still need them
+   */
+  public KeyValueStateMachine(
+      int groupId, LeaseHolders leaseHolders, LongSupplier nanoClock, Executor background) {
     this.groupId = groupId;
     this.leaseHolders = leaseHolders;
     this.nanoClock = nanoClock;
+    this.sweeper = new Sweeper(background, this::freeCompacted);
+    this.store = new RevisionStore().onUnpinned(sweeper::schedule);
+    this.listeners = new StoreListeners(store.revision(), sweeper::schedule);
   }
 
   /** The newest revision; 1 in a new store. Any thread. */

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** A single-member group without a log, which applies commands at once. */
@@ -78,9 +80,19 @@ public final class InMemoryGroup implements RaftServer {
   }
 
   InMemoryGroup(int groupId, String name, String uid, LongSupplier nanoClock) {
+    this(groupId, name, uid, leases -> new KeyValueStateMachine(groupId, leases, nanoClock));
+  }
+
+  /** For tests with one thread, which also run the store's background work. */
+  InMemoryGroup(Executor background) {
+    this(7, "team-a", "uid-7", leases -> new KeyValueStateMachine(7, leases, () -> 0, background));
+  }
+
+  private InMemoryGroup(
+      int groupId, String name, String uid, Function<LeaseHolders, KeyValueStateMachine> newStore) {
     this.uid = uid;
     this.groupId = groupId;
-    this.store = new KeyValueStateMachine(groupId, leaseHolders, nanoClock);
+    this.store = newStore.apply(leaseHolders);
     this.applied = store;
     this.name = name;
   }

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** What an observer receives when several changes are applied before a worker looks. */
 class ObserveStreamTest {
-  private final InMemoryGroup group = new InMemoryGroup(7, "team-a");
   private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final InMemoryGroup group = new InMemoryGroup(tasks::add);
   private final List<String> seen = new ArrayList<>();
   private final List<Long> revisions = new ArrayList<>();
   private final TestObserver<LeaderResponse> client = new TestObserver<>(this::receive);

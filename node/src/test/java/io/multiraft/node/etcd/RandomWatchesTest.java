@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomWatchesTest {
   private static final int KEYS = 26;
 
-  private final InMemoryGroup group = new InMemoryGroup(7, "team-a");
   private final List<Runnable> tasks = new ArrayList<>();
+  private final InMemoryGroup group = new InMemoryGroup(tasks::add);
   private final NavigableMap<Long, ByteString> written = new TreeMap<>();
   private final ReadBudget budget = new ReadBudget(100_000);
   private ByteString value = ByteString.EMPTY;

@@ -37,8 +37,8 @@ class WatchStreamTest {
   private static final ByteString KEY = ByteString.copyFromUtf8("k");
   private static final ByteString OTHER = ByteString.copyFromUtf8("other");
 
-  private final InMemoryGroup group = new InMemoryGroup(7, "team-a");
   private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final InMemoryGroup group = new InMemoryGroup(tasks::add);
   private final List<WatchResponse> answers = new ArrayList<>();
   private final ReadBudget budget = new ReadBudget(4 << 20);
 
