@@ -53,7 +53,7 @@ func delayPackets(by time.Duration, megabits uint) error {
 	})
 	script := routes
 	if megabits > 0 {
-		script, send = limitedRoutes, limit(megabits, send)
+		script, send = limitedRoutes, newLimiter(megabits, send).send
 	}
 	if output, err := exec.Command("sh", "-ec", script).CombinedOutput(); err != nil {
 		return fmt.Errorf("%w: %s", err, bytes.TrimSpace(output))

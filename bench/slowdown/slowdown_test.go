@@ -13,6 +13,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // Only lower bounds are checked, which hold on a busy machine too.
@@ -94,20 +96,37 @@ func TestBandwidthIsLimited(t *testing.T) {
 		_, err := io.CopyN(io.Discard, receiver, bytes)
 		return err
 	})
+	socket, err := sender.(*net.TCPConn).File()
+	check(t, err)
+	defer socket.Close()
+	control, err := unix.GetsockoptString(int(socket.Fd()), unix.IPPROTO_TCP, unix.TCP_CONGESTION)
+	check(t, err)
+	segmentBytes, err := unix.GetsockoptInt(int(socket.Fd()), unix.IPPROTO_TCP, unix.TCP_MAXSEG)
+	check(t, err)
+	if control != "cubic" || segmentBytes > 9000 {
+		t.Errorf("%s, with segments of %d bytes", control, segmentBytes)
+	}
+}
+
+const sourcePort = 20 // its place in a packet
+
+// sendFrom sends a packet from each port, which takes 40 ms at 1 Mbit/s. The last byte is its number.
+func sendFrom(link limiter, sourcePorts ...byte) {
+	const ipv4 = 0x45
+	for number, port := range sourcePorts {
+		packet := make([]byte, 5000)
+		packet[0], packet[sourcePort], packet[len(packet)-1] = ipv4, port, byte(number)
+		link.send(packet)
+		synctest.Wait()
+	}
 }
 
 func TestEachFlowHasItsOwnQueue(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) { // with a clock of its own
-		const ipv4, sourcePort = 0x45, 20
 		start := time.Now()
 		passed := make(chan string, 10)
-		send := limit(1, func(packet []byte) { passed <- fmt.Sprint(packet[sourcePort], " at ", time.Since(start)) })
-		for _, port := range []byte{1, 1, 1, 2} {
-			packet := make([]byte, 5000)
-			packet[0], packet[sourcePort] = ipv4, port
-			send(packet)
-			synctest.Wait()
-		}
+		link := newLimiter(1, func(packet []byte) { passed <- fmt.Sprint(packet[sourcePort], " at ", time.Since(start)) })
+		sendFrom(link, 1, 1, 1, 2)
 		time.Sleep(time.Second)
 		var all []string
 		for len(passed) > 0 {
@@ -115,6 +134,34 @@ func TestEachFlowHasItsOwnQueue(t *testing.T) {
 		}
 		if !slices.Equal(all, []string{"1 at 0s", "2 at 0s", "1 at 40ms"}) {
 			t.Error(all)
+		}
+	})
+}
+
+func TestAPacketWaitsForALateOneOfItsFlow(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		passed := make(chan byte, 2)
+		sendFrom(newLimiter(1, func(packet []byte) {
+			number := packet[len(packet)-1]
+			if number == 0 {
+				time.Sleep(time.Second)
+			}
+			passed <- number
+		}), 1, 1)
+		if numbers := []byte{<-passed, <-passed}; !slices.Equal(numbers, []byte{0, 1}) {
+			t.Error(numbers)
+		}
+	})
+}
+
+func TestIdleFlowsAreForgotten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		link := newLimiter(1, func([]byte) {})
+		sendFrom(link, 1, 2, 3)
+		time.Sleep(time.Second)
+		sendFrom(link, 4, 5)
+		if len(link.flows) != 2 {
+			t.Error(link.flows)
 		}
 	})
 }
