@@ -1,5 +1,7 @@
 package io.multiraft.node.port;
 
+import io.multiraft.node.wire.FrameBatch;
+
 /**
  * Limits of the shared port.
  *
@@ -46,11 +48,8 @@ public record PortLimits(
           20_000, // more than a client sends by default: in its socket, they would time out unseen
           32 << 20);
 
-  /** Frames between members may have this size (wire protocol, section 12.4). */
-  private static final int MIN_FRAME_BYTES = 256 << 10;
-
   public PortLimits {
-    if (maxFrameBytes < MIN_FRAME_BYTES) {
+    if (maxFrameBytes < FrameBatch.MAX_FRAME_BYTES) {
       throw new IllegalArgumentException("maxFrameBytes must be at least 256 KiB");
     }
   }
@@ -67,7 +66,7 @@ public record PortLimits(
         maxUndetectedConnections,
         detectionTimeoutMillis,
         bytes,
-        Math.max(maxIncompleteBytes, bytes + (long) MIN_FRAME_BYTES),
+        Math.max(maxIncompleteBytes, bytes + (long) FrameBatch.MAX_FRAME_BYTES),
         maxMessageSeconds,
         maxUnansweredRequests,
         maxPendingBytesPerPeer);
