@@ -285,21 +285,18 @@ final class SafetyChecker implements SimLog.Observer {
   }
 
   /** A leader has everything that was committed in its own or an earlier term. */
-  void checkLeaderCompleteness(SimMember member) {
-    if (!member.isUp() || member.core().role() != Role.LEADER) {
-      return;
-    }
+  void checkLeaderCompleteness(SimMember leader) {
     int index = committedHashes.size();
-    while (index > 0 && commitTerms.get(index - 1) > member.core().term()) {
+    while (index > 0 && commitTerms.get(index - 1) > leader.core().term()) {
       index--;
     }
     require(
-        member.log().lastIndex() >= index
-            && (index < member.log().firstIndex()
-                || member.log().prefixHash(index) == committedHashes.get(index - 1)),
+        leader.log().lastIndex() >= index
+            && (index < leader.log().firstIndex()
+                || leader.log().prefixHash(index) == committedHashes.get(index - 1)),
         "leader completeness: server %d leads term %d without all of the %d entries committed",
-        member.id(),
-        member.core().term(),
+        leader.id(),
+        leader.core().term(),
         index);
   }
 

@@ -264,7 +264,7 @@ final class Scenario {
   /** The leader learns of entries that are lost, as from its runtime. */
   private void lose(InFlight lost) {
     lines.add("%d -> %d lost".formatted(lost.from, lost.to));
-    if (lost.message instanceof AppendRequest append && !append.entries().isEmpty()) {
+    if (lost.message instanceof AppendRequest append && append.hasEntries()) {
       core(lost.from).appendUndelivered(lost.to, append.correlation());
     }
   }

@@ -2,9 +2,8 @@ package io.multiraft.node.raft.core;
 
 import io.multiraft.node.raft.Role;
 import io.multiraft.node.raft.core.SimCounts.What;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The nodes under the members, one each: they tell each other that they live, and learn who leads
@@ -19,13 +18,13 @@ final class SimNodes {
     boolean gone;
   }
 
-  private record Pair(int here, int other) {}
-
   private final SimWorld world;
   private final SimRuntime runtime;
   private final SimClock clock;
   private final RaftConfig config;
-  private final Map<Pair, Known> known = new HashMap<>();
+
+  /** By the server ids here and there; null until they have to do with each other. */
+  private final Known[][] known = new Known[SimWorld.MAX_SERVER_ID + 1][SimWorld.MAX_SERVER_ID + 1];
 
   SimNodes(SimWorld world, SimRuntime runtime) {
     this.world = world;
@@ -37,14 +36,13 @@ final class SimNodes {
 
   /** A member starts: it has heard everybody just now. */
   void started(SimMember member) {
-    known.forEach(
-        (pair, what) -> {
-          if (pair.here == member.id()) {
-            what.heardNanos = clock.elapsedNanos();
-            what.answeredNanos = clock.elapsedNanos();
-            what.gone = false;
-          }
-        });
+    for (Known what : known[member.id()]) {
+      if (what != null) {
+        what.heardNanos = clock.elapsedNanos();
+        what.answeredNanos = clock.elapsedNanos();
+        what.gone = false;
+      }
+    }
   }
 
   /** Counts what an input did to a member's rest. */
@@ -53,9 +51,7 @@ final class SimNodes {
     if (member.core().isQuiescent() && !quietBefore) {
       world.say(() -> member.id() + " rests");
       world.count(leads ? What.LEADER_RESTS : What.FOLLOWER_RESTS);
-      if (leads
-          && known.entrySet().stream()
-              .anyMatch(k -> k.getKey().here == member.id() && k.getValue().gone)) {
+      if (leads && Arrays.stream(known[member.id()]).anyMatch(what -> what != null && what.gone)) {
         world.count(What.LEADER_RESTS_WITHOUT_SOME);
       }
     } else if (quietBefore && !member.core().isQuiescent()) {
@@ -128,7 +124,10 @@ final class SimNodes {
   }
 
   private Known known(int here, int other) {
-    return known.computeIfAbsent(new Pair(here, other), pair -> new Known());
+    if (known[here][other] == null) {
+      known[here][other] = new Known();
+    }
+    return known[here][other];
   }
 
   private void answered(SimMember here, SimMember other, int boot) {

@@ -125,16 +125,16 @@ final class Simulation {
   }
 
   private void runFor(long nanos) {
-    world
-        .clock()
-        .runFor(
-            nanos,
-            () -> {
-              world.count(What.EVENT);
-              world
-                  .members()
-                  .forEach(member -> world.checker(member).checkLeaderCompleteness(member));
-            });
+    world.clock().runFor(nanos, this::afterEvent);
+  }
+
+  private void afterEvent() {
+    world.count(What.EVENT);
+    for (SimMember member : world.members()) {
+      if (member.isUp() && member.core().role() == Role.LEADER) {
+        world.checker(member).checkLeaderCompleteness(member);
+      }
+    }
   }
 
   private void fault() {
