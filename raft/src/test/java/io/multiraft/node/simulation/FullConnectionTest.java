@@ -21,13 +21,7 @@ class FullConnectionTest {
   /** An append of its own, which would find room although those before it did not. */
   private static final int LAST_COMMAND_BYTES = 12 << 10;
 
-  private final ThreeNodes nodes =
-      new ThreeNodes(false, 64 << 20, 7_000, 64 << 20) {
-        @Override
-        public int maxPendingBytesPerPeer() {
-          return 2 * COMMAND_BYTES;
-        }
-      };
+  private final ThreeNodes nodes = ThreeNodes.forLargeWrites(2 * COMMAND_BYTES);
   private final List<CompletableFuture<byte[]>> writes = new ArrayList<>();
   private long sentCommands;
 

@@ -3,11 +3,13 @@ package io.multiraft.node.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.multiraft.node.RaftServer;
+import io.multiraft.node.port.PortLimits;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Many groups with small writes saturate the links of a quiet one. Times are simulated. */
 @ExtendWith(SilentLog.class)
@@ -31,16 +33,14 @@ class ManyNeighboursTest {
             });
   }
 
+  static IntStream queueSizes() {
+    return IntStream.of(PortLimits.DEFAULT.maxPendingBytesPerPeer(), 512 << 10);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {32 << 20, 512 << 10})
+  @MethodSource("queueSizes")
   void quietGroupDoesNotWaitForAWriteOfEach(int queueBytes) throws IOException {
-    ThreeNodes nodes =
-        new ThreeNodes(false, 64 << 20, 7_000, 64 << 20) {
-          @Override
-          public int maxPendingBytesPerPeer() {
-            return queueBytes;
-          }
-        };
+    ThreeNodes nodes = ThreeNodes.forLargeWrites(queueBytes);
     nodes.leadGroupsOnFirstNode(1 + BUSY_GROUPS);
     nodes.network.limitBandwidth(BYTES_PER_SECOND);
     for (int id = 2; id <= 1 + BUSY_GROUPS; id++) {

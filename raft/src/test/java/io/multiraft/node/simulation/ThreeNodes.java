@@ -75,6 +75,16 @@ class ThreeNodes implements SimulatedNode.Environment, Invariants.Listener {
     run(10 * ELECTION_NANOS);
   }
 
+  /** With room in the log for many large writes, and so much in the queue to each peer. */
+  static ThreeNodes forLargeWrites(int queueBytes) throws IOException {
+    return new ThreeNodes(false, 64 << 20, 7_000, 64 << 20) {
+      @Override
+      public int maxPendingBytesPerPeer() {
+        return queueBytes;
+      }
+    };
+  }
+
   /** Adds groups until there are so many, and lets node 1 lead them all. */
   void leadGroupsOnFirstNode(int count) {
     List<ServerConfig> members =
