@@ -288,6 +288,27 @@ class KeyValueStateMachineTest {
 
   /** Everything else on an event loop waits for a quick batch. */
   @Test
+  void sweepsOnTheGivenExecutor() {
+    List<Runnable> tasks = new ArrayList<>();
+    KeyValueStateMachine own = new KeyValueStateMachine(1, new LeaseHolders(), () -> 0, tasks::add);
+    StoreListeners.Subscription lagging = own.subscription(new SlowListener(() -> 1));
+    lagging.open();
+    lagging.add(KeyRange.ALL);
+    KvCommand put = new KvCommand.Put(PutRequest.newBuilder().setKey(bytes("a")).build());
+    KvCommand compact =
+        new KvCommand.Compact(CompactionRequest.newBuilder().setRevision(3).build());
+    own.apply(
+        Stream.of(put, put, compact)
+            .map(one -> new CommittedEntry(++index, 1, one.encode()))
+            .toList());
+    assertThat(tasks).isEmpty();
+
+    lagging.close();
+
+    assertThat(tasks).hasSize(1);
+  }
+
+  @Test
   void putsAreQuickIfSmall() {
     KvCommand put = new KvCommand.Put(PutRequest.newBuilder().setKey(bytes("a")).build());
     ByteString large = ByteString.copyFrom(new byte[20_000]);
