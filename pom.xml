@@ -529,7 +529,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Error Prone, whose findings are errors. CI has it by itself; elsewhere it would double the time of compiling. -->
+      <!-- Error Prone, whose findings are errors. CI has it by itself; elsewhere compiling would take several times as long. -->
       <id>lint</id>
       <activation>
         <property>

@@ -286,7 +286,6 @@ class KeyValueStateMachineTest {
         Stream.of(commands).map(each -> new CommittedEntry(1, 1, each.encode())).toList());
   }
 
-  /** Everything else on an event loop waits for a quick batch. */
   @Test
   void sweepsOnTheGivenExecutor() {
     List<Runnable> tasks = new ArrayList<>();
@@ -308,6 +307,7 @@ class KeyValueStateMachineTest {
     assertThat(tasks).hasSize(1);
   }
 
+  /** Everything else on an event loop waits for a quick batch. */
   @Test
   void putsAreQuickIfSmall() {
     KvCommand put = new KvCommand.Put(PutRequest.newBuilder().setKey(bytes("a")).build());
