@@ -132,4 +132,13 @@ public interface RaftServer {
 
   /** Returns a recent status; cheap. */
   GroupStatus status();
+
+  /**
+   * Returns how many committed entries this member has not applied, as far as it knows. Unlike in
+   * {@link #status}, those that it has yet to receive count too.
+   */
+  default long lagEntries() {
+    GroupStatus status = status();
+    return Math.max(0, status.commitIndex() - status.appliedIndex());
+  }
 }

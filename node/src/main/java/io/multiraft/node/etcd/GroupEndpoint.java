@@ -19,6 +19,9 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
   /** Longer, since the call fails if it gives up. */
   private static final long AWAIT_REVISION_MILLIS = 1_000;
 
+  /** More than a follower lacks after an election, when searches would add to the load. */
+  static final long FAR_BEHIND_ENTRIES = 5_000;
+
   public GroupEndpoint {
     Objects.requireNonNull(server, "server");
   }
@@ -88,7 +91,8 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
 
   /**
    * Whether this member is new or has restarted, and reads would wait: for its store to be
-   * restored, or then for what other members have answered in its place.
+   * restored, for the many entries that it has missed, or for what other members have answered in
+   * its place.
    */
   boolean isLoading() {
     GroupStatus status = server.outline();
@@ -96,7 +100,7 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
       return false;
     }
     try {
-      return restoredStore().lagsBehindOthers()
+      return (restoredStore().lagsBehindOthers() || server.lagEntries() > FAR_BEHIND_ENTRIES)
           && status.role() != Role.LEADER
           && status.leaderServerId().isPresent();
     } catch (RaftException e) {

@@ -61,13 +61,14 @@ public final class InMemoryGroup implements RaftServer {
   volatile Runnable onRead = () -> {};
 
   /** Runs in the thread that is about to look at metadata, such as the revision. */
-  volatile Runnable onMetadata = () -> {};
+  public volatile Runnable onMetadata = () -> {};
 
   volatile boolean caughtUp = true;
+  volatile long unappliedEntries;
   volatile int appends;
 
   volatile Role role = Role.LEADER;
-  volatile OptionalInt leaderServerId = OptionalInt.of(1);
+  public volatile OptionalInt leaderServerId = OptionalInt.of(1);
   volatile long term = 1;
   volatile List<ServerConfig> members = List.of(ServerConfig.voter(1, "127.0.0.1:2379", ""));
 
@@ -201,6 +202,11 @@ public final class InMemoryGroup implements RaftServer {
       throw new RaftException(RaftException.Reason.STOPPED, "it is being restored");
     }
     return applied;
+  }
+
+  @Override
+  public long lagEntries() {
+    return unappliedEntries;
   }
 
   @Override

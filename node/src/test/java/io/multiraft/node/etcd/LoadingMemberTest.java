@@ -111,6 +111,21 @@ class LoadingMemberTest {
     assertThat(own.appends).isOne();
   }
 
+  @Test
+  void loadedMemberForwardsOnlyIfItIsFarBehind() throws Exception {
+    InMemoryGroup own = loading(true);
+    own.restoring = false;
+    ManagedChannel channel = client(own, node(other));
+
+    own.unappliedEntries = GroupEndpoint.FAR_BEHIND_ENTRIES;
+    put(channel);
+    assertThat(other.appends).isZero();
+
+    own.unappliedEntries++;
+    put(channel);
+    assertThat(other.appends).isOne();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void loadedMemberDoesNotForwardIfItLeadsOrKnowsNoLeader(boolean leads) throws Exception {

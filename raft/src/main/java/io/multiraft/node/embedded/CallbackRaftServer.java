@@ -115,6 +115,11 @@ final class CallbackRaftServer implements RaftServer {
   }
 
   @Override
+  public long lagEntries() {
+    return running().lagEntries();
+  }
+
+  @Override
   public String toString() {
     return "group " + groupId;
   }

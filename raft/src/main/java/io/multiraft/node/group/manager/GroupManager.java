@@ -330,7 +330,10 @@ public final class GroupManager {
 
   /** How many committed entries the slowest member on this node has not applied. */
   public long maxLag() {
-    return registry.running().stream().mapToLong(group -> group.server().lag()).max().orElse(0);
+    return registry.running().stream()
+        .mapToLong(group -> group.server().lagEntries())
+        .max()
+        .orElse(0);
   }
 
   /** Status of a group, including failed ones that do not run. */

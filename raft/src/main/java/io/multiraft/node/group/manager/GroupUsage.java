@@ -35,7 +35,7 @@ public record GroupUsage(
         usage.writtenBytes(),
         usage.reads(),
         usage.idleMillis(),
-        member.lag());
+        member.lagEntries());
   }
 
   static GroupUsage ofFailed(GroupStatus status) {

@@ -85,8 +85,8 @@ public final class LocalRaftServer implements RaftServer {
     return state.usage();
   }
 
-  /** How many committed entries this member has not applied, as far as it knows. */
-  public long lag() {
+  @Override
+  public long lagEntries() {
     return status.lag();
   }
 
