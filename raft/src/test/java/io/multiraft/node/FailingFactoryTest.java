@@ -3,15 +3,20 @@ package io.multiraft.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.multiraft.node.group.StateMachineFactory;
 import io.multiraft.node.raft.NodeRef;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +31,11 @@ class FailingFactoryTest {
 
   @BeforeEach
   void start() throws Exception {
-    node = RaftNode.builder(1, directory, endpoint).plaintextPeers().threads(1, 1).start();
+    node = builder().start();
+  }
+
+  private RaftNode.Builder builder() {
+    return RaftNode.builder(1, directory, endpoint).plaintextPeers().threads(1, 1);
   }
 
   @AfterEach
@@ -95,6 +104,56 @@ class FailingFactoryTest {
     assertThatThrownBy(() -> get(recovered)).hasRootCauseMessage("not again");
     get(node.removeGroup(1));
     assertThat(node.launcher().statuses()).isEmpty();
+  }
+
+  @Test
+  void failedStartEndsItsThreadsAndStateMachines() throws Exception {
+    add();
+    get(node.addGroup(2, id -> new CounterMachine(), members));
+    stop();
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    AtomicInteger created = new AtomicInteger();
+    AtomicInteger closed = new AtomicInteger();
+    RaftNode.Builder failing =
+        builder()
+            .threadFactory(
+                task -> {
+                  Thread thread = new Thread(task);
+                  threads.add(thread);
+                  return thread;
+                })
+            .stateMachines(
+                id -> {
+                  if (created.incrementAndGet() > 1) {
+                    throw new IllegalStateException("only one");
+                  }
+                  return new ClosingMachine(closed);
+                });
+
+    assertThatThrownBy(failing::start).hasMessage("only one");
+
+    await().atMost(60, TimeUnit.SECONDS).until(() -> threads.stream().noneMatch(Thread::isAlive));
+    assertThat(closed).hasValue(1);
+  }
+
+  private record ClosingMachine(AtomicInteger closed) implements StateMachine {
+    @Override
+    public List<byte[]> apply(List<CommittedEntry> entries) {
+      throw new UnsupportedOperationException("there are no commands");
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      throw new UnsupportedOperationException("there are no commands");
+    }
+
+    @Override
+    public void restore(InputStream in) {}
+
+    @Override
+    public void close() {
+      closed.incrementAndGet();
+    }
   }
 
   private void restart() throws Exception {

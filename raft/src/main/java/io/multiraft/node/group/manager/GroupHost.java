@@ -186,6 +186,12 @@ public final class GroupHost implements AutoCloseable {
             new ChangeFeed(),
             events);
     manager = new GroupManager(recovered, peering.dispatcher(), tombstones, context, loops, random);
+    try {
+      manager.startRecovered(recovered);
+    } catch (RuntimeException | Error e) { // of a state machine factory
+      close();
+      throw e;
+    }
   }
 
   private static ReplicaLimits limits(NodeConfig config, RaftConfig raft) {

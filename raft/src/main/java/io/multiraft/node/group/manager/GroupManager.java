@@ -90,6 +90,10 @@ public final class GroupManager {
     embeddedStarter = new EmbeddedGroupStarter(registry, customLogs, this::resume, this::add);
     transfers = new TransferQueue(loop, context.limits().raft());
     drain = new Drain(registry, loop, transfers, context.limits().raft());
+  }
+
+  /** Starts the groups found on disk. If that throws, the earlier ones run. */
+  void startRecovered(RecoveredState recovered) {
     synchronized (registry) {
       recovered.groups().forEach(starter::restartOrWait);
     }
