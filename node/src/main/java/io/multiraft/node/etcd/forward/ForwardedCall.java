@@ -380,6 +380,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       boolean retry;
       boolean closes;
       boolean mayHaveWritten;
+      boolean unanswered;
       synchronized (ForwardedCall.this) {
         // frequent, and looks like a lost or failed connection; probes find nodes that are silent
         boolean endedByClient = ended || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
@@ -395,6 +396,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
         retry = notExecuted && !endedByClient && replayMessages != null && attempts < MAX_ATTEMPTS;
         closes = !retry && !ended;
         mayHaveWritten = !notExecuted && isConnectionLost(status) && mayWrite();
+        unanswered = endedByClient && !notSent && hasOneResponse();
         if (retry) {
           node = null;
         } else {
@@ -403,6 +405,8 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
       }
       if (is(status, GrpcStatus.NO_LEADER) || is(status, GrpcStatus.ACCESS_UNKNOWN)) {
         locator.avoid(group, address);
+      } else if (unanswered) {
+        locator.checkLeader(group, address);
       }
       if (retry) {
         locateNode();
@@ -421,7 +425,7 @@ final class ForwardedCall<Q, R> extends ServerCall.Listener<Q> {
         : is(status, GrpcStatus.STOPPED);
   }
 
-  private static boolean is(Status received, Status known) {
+  static boolean is(Status received, Status known) {
     return received.getCode() == known.getCode()
         && known.getDescription().equals(received.getDescription());
   }

@@ -5,6 +5,7 @@ import io.etcd.jetcd.api.MemberListRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.multiraft.node.etcd.transport.CallHeaders;
 import io.multiraft.node.etcd.transport.ForwardHeaders;
 import io.multiraft.node.etcd.transport.GrpcStatus;
 import io.multiraft.node.etcd.transport.NodeChannels;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +45,8 @@ final class GroupLocator implements AutoCloseable {
 
   /** In an election no member has a leader, and many calls fail at once. */
   private static final long AVOID_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long ADDRESS_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -168,6 +172,48 @@ final class GroupLocator implements AutoCloseable {
         .whenComplete(search::ask);
   }
 
+  /**
+   * A call has ended before this node answered. Without a leader, a member lets most calls wait for
+   * longer than their deadlines; so it is asked whether it has one, and else {@link #avoid}ed.
+   */
+  void checkLeader(String group, InetSocketAddress node) {
+    synchronized (this) {
+      Search known = searches.get(group);
+      long now = System.nanoTime();
+      if (known == null
+          || !known.hasFound(node)
+          || now - known.mayCheckNanos < 0
+          || closed
+          || activeSearches >= FEW_SEARCHES) { // under overload, calls of all groups time out
+        return;
+      }
+      known.mayCheckNanos = now + CHECK_INTERVAL_NANOS;
+      activeSearches++;
+    }
+    Metadata headers = CallForwarder.headers(ForwardHeaders.ANY_GROUP, group);
+    headers.put(CallHeaders.NEEDS_LEADER, "true");
+    askForMembers(
+        node,
+        headers,
+        (status, trailers) -> {
+          searchEnded();
+          if (ForwardedCall.is(status, GrpcStatus.NO_LEADER)) {
+            avoid(group, node);
+          }
+        });
+  }
+
+  /** Uses MemberList, which nodes of every release support. */
+  private void askForMembers(
+      InetSocketAddress node, Metadata headers, BiConsumer<Status, Metadata> onClose) {
+    probes.ask(
+        node,
+        ClusterGrpc.getMemberListMethod(),
+        MemberListRequest.getDefaultInstance(),
+        headers,
+        onClose);
+  }
+
   /** Removes a cached location that is outdated or unreachable. */
   synchronized void forget(String group, InetSocketAddress node) {
     Search known = searches.get(group);
@@ -273,6 +319,9 @@ final class GroupLocator implements AutoCloseable {
     /** From when another node may be looked for. Guarded by the locator. */
     private long mayAvoidNanos = System.nanoTime();
 
+    /** From when the node may be asked for its leader. Guarded by the locator. */
+    private long mayCheckNanos = mayAvoidNanos;
+
     private int pendingCount;
     private int unreachableCount;
     private Status refusal;
@@ -310,16 +359,10 @@ final class GroupLocator implements AutoCloseable {
       addresses.forEach(this::ask);
     }
 
-    /** Uses MemberList, which nodes of every release support. */
     private void ask(InetSocketAddress node) {
       Metadata headers = CallForwarder.headers(ForwardHeaders.ANY_GROUP, group);
       headers.put(ForwardHeaders.SEARCH, "1");
-      probes.ask(
-          node,
-          ClusterGrpc.getMemberListMethod(),
-          MemberListRequest.getDefaultInstance(),
-          headers,
-          (status, trailers) -> onAnswer(node, status, trailers));
+      askForMembers(node, headers, (status, trailers) -> onAnswer(node, status, trailers));
     }
 
     private synchronized void onAnswer(InetSocketAddress node, Status status, Metadata trailers) {

@@ -47,11 +47,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -499,6 +501,66 @@ class ForwardedCallTest {
           .atMost(60, TimeUnit.SECONDS)
           .until(() -> !afterFailedPut(locator, links).equals(before));
     }
+  }
+
+  /** A client's deadline arrives as a cancellation, unless this node's timer is first. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void leavesAMemberWithoutALeaderAtWhichCallsTimeOut(boolean cancelled) throws Exception {
+    InMemoryGroup group = new InMemoryGroup(7, "team-a");
+    group.silent = true;
+    group.leaderServerId = OptionalInt.empty();
+    try (EtcdPort first = new EtcdPort(Optional.empty(), 60_000, group);
+        EtcdPort second = new EtcdPort(Optional.empty(), 60_000, group);
+        GroupLocator locator = locator(first, second);
+        ClientChannels links = new ClientChannels(channels, loops.next())) {
+      GroupLocator.Location before = find(locator).join();
+      await("a call is given up, and both nodes answer in time")
+          .atMost(60, TimeUnit.SECONDS)
+          .until(
+              () -> {
+                if (cancelled) {
+                  cancelPut(locator, links, group);
+                } else {
+                  ClientPut client = new ClientPut(links);
+                  PutRequest put = PutRequest.newBuilder().setKey(KEY).build();
+                  forward(locator, client, put, Deadline.after(100, TimeUnit.MILLISECONDS));
+                  client.closed.get(1, TimeUnit.MINUTES);
+                }
+                return !locator.locate(GROUP).join().equals(before);
+              });
+    }
+  }
+
+  /** At another member, serializable reads could go back in time. */
+  @Test
+  void staysWithASlowMemberThatHasALeader() throws Exception {
+    InMemoryGroup group = new InMemoryGroup(7, "team-a");
+    try (EtcdPort first = new EtcdPort(Optional.empty(), 60_000, group);
+        EtcdPort second = new EtcdPort(Optional.empty(), 60_000, group);
+        GroupLocator locator = locator(first, second)) {
+      CompletableFuture<GroupLocator.Location> place = find(locator);
+      InetSocketAddress address = ((GroupLocator.Location.Node) place.join()).address();
+      AtomicBoolean asked = new AtomicBoolean();
+      group.onMetadata = () -> asked.set(true);
+      for (int checks = 0; checks < 3; checks++) {
+        await("the member is asked")
+            .atMost(60, TimeUnit.SECONDS)
+            .until(
+                () -> {
+                  locator.checkLeader(GROUP, address);
+                  return asked.getAndSet(false);
+                });
+      }
+      assertThat(locator.locate(GROUP)).isSameAs(place);
+    }
+  }
+
+  private void cancelPut(GroupLocator locator, ClientChannels links, InMemoryGroup silent) {
+    int before = silent.unanswered.size();
+    ForwardedCall<PutRequest, PutResponse> call = put(locator, links);
+    await().atMost(60, TimeUnit.SECONDS).until(() -> silent.unanswered.size() > before);
+    call.onCancel();
   }
 
   @Test
