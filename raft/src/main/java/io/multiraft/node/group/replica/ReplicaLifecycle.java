@@ -131,7 +131,7 @@ public final class ReplicaLifecycle {
           }
           logReleased = true;
           end("restarting as the only member");
-          SoleMemberEntry.stage(shared, core.config(), group.serverId());
+          SoleMemberEntry.stage(shared, core.configToRecover(), group.serverId());
           staged.complete(
               new SoleMember(new Batch(loop.eventLoop()).add(shared), core.commitIndex()));
         });

@@ -16,7 +16,7 @@ final class SoleMemberEntry {
    * Stages a committed configuration entry of the next term with this server as the only member. It
    * also commits everything before it.
    *
-   * @param members the configuration in force
+   * @param members the configuration before it, whose server ids are not reused
    */
   static void stage(GroupLog log, ClusterConfig members, int serverId) {
     // entries that arrived in this turn may have a term that the hard state does not have yet

@@ -485,6 +485,15 @@ public final class RaftCore {
     return state.membership().latest().logIndex() != config().logIndex();
   }
 
+  /**
+   * The configuration that an unsafe recovery starts from. It commits the whole log, so that is the
+   * last one, unless it removes this member.
+   */
+  public ClusterConfig configToRecover() {
+    ClusterConfig latest = state.membership().latest();
+    return latest.server(state.selfServerId()).isPresent() ? latest : config();
+  }
+
   /** Returns the members with their current priorities, which NuRaft servers may have changed. */
   public List<ServerConfig> servers() {
     List<ServerConfig> servers = config().servers();

@@ -78,6 +78,24 @@ class MembershipTranscriptTest {
   }
 
   @Test
+  void recoveryKeepsTheIdOfAnUncommittedMember() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.change(1, learner(4));
+    assertThat(s.core(1).config().highestServerId()).isEqualTo(3);
+    assertThat(s.core(1).configToRecover().survivor(1, 3).highestServerId()).isEqualTo(4);
+  }
+
+  @Test
+  void memberWhoseRemovalIsUncommittedCanRecover() {
+    Scenario s = Scenario.of(3);
+    s.elect(1);
+    s.change(1, new Remove(1));
+    assertThat(s.core(1).hasUncommittedConfig()).isTrue();
+    assertThat(s.core(1).configToRecover().server(1)).isPresent();
+  }
+
+  @Test
   void learnerNeitherVotesNorCampaigns() {
     Scenario s = withLearner();
     s.isolate(2, 3);

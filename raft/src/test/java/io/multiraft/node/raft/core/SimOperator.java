@@ -130,7 +130,7 @@ final class SimOperator {
     RaftCore core = survivor.core();
     long term = core.term() + 1;
     long index = survivor.log().lastIndex() + 1;
-    byte[] alone = ConfigCodec.encode(core.config().survivor(survivor.id(), index));
+    byte[] alone = ConfigCodec.encode(core.configToRecover().survivor(survivor.id(), index));
     survivor
         .disk()
         .submit(
