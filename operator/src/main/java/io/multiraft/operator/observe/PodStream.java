@@ -182,9 +182,10 @@ final class PodStream {
           (view.isDrained() || view.isLowOnSpace())
               && !keepAlive.drained()
               && !keepAlive.lowOnSpace();
+      boolean hasFilled = keepAlive.lowOnSpace() && !view.isLowOnSpace();
       view.setDrained(keepAlive.drained());
       view.setLowOnSpace(keepAlive.lowOnSpace());
-      if (view.setRefusedNodes(keepAlive.refusedNodes()) || takesMembersAgain) {
+      if (view.setRefusedNodes(keepAlive.refusedNodes()) || takesMembersAgain || hasFilled) {
         listener.nodeChanged(cluster);
       }
       advance(keepAlive.sequence());

@@ -310,6 +310,39 @@ class MembershipIT {
     }
   }
 
+  @Test
+  void aNewMemberWhoseDiskFillsStartsOverOnAnotherNode() throws Exception {
+    try (World world = new World()) {
+      world.startOperator();
+      world.startCluster(5);
+      world.createGroup("team-a");
+      soon().until(() -> world.isReady("team-a"));
+      Set<String> first = nodes(world);
+      List<Integer> spares =
+          IntStream.range(0, 5).filter(at -> !first.contains("demo-" + at)).boxed().toList();
+      String leader = world.group("team-a").getStatus().leader();
+      String follower = first.stream().filter(pod -> !pod.equals(leader)).findFirst().orElseThrow();
+      int id = world.group("team-a").getStatus().groupId();
+      world.fleet().learnersLag(true);
+      world.fleet().node(Integer.parseInt(follower.substring(5))).fail(id);
+      soon().until(() -> waitsForMemberOn(world, spares.get(0)));
+
+      world.fleet().node(spares.get(0)).fillDisk();
+
+      soon().until(() -> waitsForMemberOn(world, spares.get(1)));
+      assertThat(world.fleet().node(spares.get(0)).groupIds()).isEmpty();
+      world.fleet().learnersLag(false);
+      soon().until(() -> isSettled(world, group -> serverIds(group).contains(5)));
+    }
+  }
+
+  private static boolean waitsForMemberOn(World world, int ordinal) {
+    return world
+        .condition("team-a", "UpToDate")
+        .filter(one -> one.message().contains("demo-" + ordinal + " to catch up"))
+        .isPresent();
+  }
+
   /** As where a node was to leave, which was taken back. */
   @Test
   void aNodeOnWhichAMemberWasBegunAndGivenUpGetsAnother() throws Exception {

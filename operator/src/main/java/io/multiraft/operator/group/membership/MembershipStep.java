@@ -56,6 +56,7 @@ public final class MembershipStep {
   private final MemberBalancer balance;
   private final LongSupplier nanoClock;
   private final UnreachableTimes unreachableTimes = new UnreachableTimes();
+  private final StuckLearners stuckLearners = new StuckLearners();
   private final MoveLimiter moves;
 
   /**
@@ -121,7 +122,9 @@ public final class MembershipStep {
     }
     GroupDocument leader = members.leader().get();
     Duration replaceAfter = Duration.ofSeconds(cluster.getSpec().replaceAfterSeconds());
-    List<ObservedReplica> observedReplicas = ObservedReplica.of(views, who.plan().groupId());
+    List<ObservedReplica> observedReplicas =
+        stuckLearners.avoidTriedNodes(
+            leader.uid(), ObservedReplica.of(views, who.plan().groupId()));
     Set<String> refused = refusedByLeader(key, leader, views);
     Predicate<String> mayTake = mayTake(cluster, leader.uid()).and(pod -> !refused.contains(pod));
     Optional<Move> move =
@@ -156,7 +159,9 @@ public final class MembershipStep {
                         ? 0 // chosen already, for all groups that move at the same time
                         : 1 + counts.replicas(key, nodeId)),
             look.lastResorts());
-    Step step = MembershipPlanner.plan(now);
+    Step step =
+        stuckLearners.removeIfStuck(
+            leader.uid(), now, MembershipPlanner.plan(now), nodeId -> isLowOnSpace(key, nodeId));
     if (step instanceof Step.Clean && hasOldDisk(key, leader, views)) {
       step = new Step.Wait(); // what that leader does not know may have the newest data
     }
@@ -223,6 +228,11 @@ public final class MembershipStep {
     return view != null && view.isDrained() && stays(cluster, pod)
         ? Optional.of(Finding.no(UP_TO_DATE, Reason.NODE_DRAINED, pod))
         : Optional.empty();
+  }
+
+  private boolean isLowOnSpace(ClusterKey key, int nodeId) {
+    NodeView view = observer.view(key, Names.podName(key, nodeId));
+    return view != null && view.isLowOnSpace();
   }
 
   /** A single voter elects itself even if the learners' nodes refuse its disk as an old copy. */
@@ -359,6 +369,7 @@ public final class MembershipStep {
   /** Frees the slot of a group that needs no further {@link #advance}. */
   public void endMove(GroupDocument leader) {
     moves.end(leader.uid());
+    stuckLearners.forget(leader.uid());
   }
 
   /** Wakes waiting groups that may get a new member now. */
@@ -377,6 +388,7 @@ public final class MembershipStep {
   public void forget(RaftGroup group) {
     moves.cancel(GroupPlan.cluster(group), GroupPlan.name(group));
     moves.end(group.getMetadata().getUid());
+    stuckLearners.forget(group.getMetadata().getUid());
     commands.forget(GroupPlan.name(group), group.getMetadata().getUid());
   }
 }

@@ -42,6 +42,11 @@ public record ObservedReplica(
         found -> found.uid().equals(uid) || (found.isNameless() && found.uid().isEmpty()));
   }
 
+  /** The same on a node that is to be avoided. */
+  public ObservedReplica asLastResort() {
+    return new ObservedReplica(podName, contact, identity, true, group);
+  }
+
   /** Whether this is complete and current enough to act on. */
   public boolean isSynced() {
     return contact == NodeView.Contact.SYNCED;
