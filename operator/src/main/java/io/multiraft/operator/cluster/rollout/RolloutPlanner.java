@@ -97,6 +97,14 @@ final class RolloutPlanner {
       }
     }
 
+    /** The pod's successor is ready, but its members of these groups are behind. */
+    record CatchUp(String pod, List<String> groups) implements Step {
+      @Override
+      public String describe() {
+        return "waiting for %s to catch up in %s".formatted(pod, GroupLists.abbreviate(groups));
+      }
+    }
+
     /**
      * Nothing can be done until something else happens.
      *
@@ -274,10 +282,6 @@ final class RolloutPlanner {
     if (behind.isEmpty()) {
       return new Step.Finish(pod.name());
     }
-    return pod.outdated()
-        ? beginIfAllowed(now, pod)
-        : new Step.Await(
-            "waiting for %s to catch up in %s"
-                .formatted(pod.name(), GroupLists.abbreviate(behind)));
+    return pod.outdated() ? beginIfAllowed(now, pod) : new Step.CatchUp(pod.name(), behind);
   }
 }

@@ -37,12 +37,18 @@ public final class RolloutStep {
   /** A node that has just come back catches up in less, and is no reason to look. */
   private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(60);
 
+  /** Generous, since a replaced pod may need large snapshots. */
+  private static final Duration SUCCESSOR_CATCHES_UP_WITHIN = Duration.ofMinutes(10);
+
   private final ObjectDeleter deleter;
   private final Drains drains;
   private final EventRecorder events;
 
   /** Since when the quorum of groups forbids to go on. */
   private final Map<ClusterKey, Instant> atRiskSince = new ConcurrentHashMap<>();
+
+  /** Since when a replaced pod is behind. Only reported: it lets no other pod go first. */
+  private final Map<ClusterKey, Instant> behindSince = new ConcurrentHashMap<>();
 
   /**
    * The outcome of the step.
@@ -94,7 +100,18 @@ public final class RolloutStep {
             : new Step.Await("waiting until the problem in the condition Healthy is solved");
     Step step = RolloutPlanner.releaseIfHeldUp(situation, possible);
     Optional<Disruption> after = carryOut(step, key, cluster, observed, disruption);
-    return new Outcome(after, finding(step, isBlocked(key, step, observed.now()), observed, pods));
+    boolean blocked = isBlocked(key, step, observed.now());
+    boolean staysBehind = staysBehind(key, step, observed.now());
+    return new Outcome(after, finding(step, blocked || staysBehind, observed, pods));
+  }
+
+  private boolean staysBehind(ClusterKey key, Step step, Instant now) {
+    if (!(step instanceof Step.CatchUp)) {
+      behindSince.remove(key);
+      return false;
+    }
+    Instant since = behindSince.computeIfAbsent(key, first -> now);
+    return !now.isBefore(since.plus(SUCCESSOR_CATCHES_UP_WITHIN));
   }
 
   private boolean isBlocked(ClusterKey key, Step step, Instant now) {
@@ -115,6 +132,7 @@ public final class RolloutStep {
 
   /** Forgets a deleted cluster. */
   public void forget(ClusterKey key) {
+    behindSince.remove(key);
     atRiskSince.remove(key);
   }
 
@@ -182,7 +200,9 @@ public final class RolloutStep {
     } else if (step instanceof Step.Finish finish) {
       events.normal(cluster, "ReplacedPod", "Replaced " + finish.pod() + ".");
       return Optional.empty();
-    } else if (!(step instanceof Step.Done || step instanceof Step.Await)) {
+    } else if (!(step instanceof Step.Done
+        || step instanceof Step.Await
+        || step instanceof Step.CatchUp)) {
       throw new IllegalArgumentException("no action for step " + step);
     }
     return disruption;

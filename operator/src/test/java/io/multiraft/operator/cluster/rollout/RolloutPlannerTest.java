@@ -149,7 +149,7 @@ class RolloutPlannerTest {
     assertThat(plan(on, true, going, ALL_OLD[1], ALL_OLD[2])).isInstanceOf(Step.Await.class);
     nodes.behind(2, 1);
     assertThat(plan(on, true, current("demo-0"), ALL_OLD[1], ALL_OLD[2]))
-        .isInstanceOf(Step.Await.class);
+        .isInstanceOf(Step.CatchUp.class);
   }
 
   @Test
@@ -204,7 +204,7 @@ class RolloutPlannerTest {
         .isEqualTo(new Step.Await("waiting for demo-2 to be ready"));
     nodes.behind(1, 3).behind(2, 3);
     assertThat(plan(on, true, others[0], others[1], current("demo-2")))
-        .isEqualTo(new Step.Await("waiting for demo-2 to catch up in ns/g1, ns/g2"));
+        .isEqualTo(new Step.CatchUp("demo-2", List.of("ns/g1", "ns/g2")));
     nodes.contact(3, Contact.RECONNECTING);
     assertThat(plan(on, true, others[0], others[1], current("demo-2")))
         .isEqualTo(new Step.Await("waiting for demo-2 to respond"));

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.multiraft.crds.Disruption;
 import io.multiraft.crds.RaftCluster;
 import io.multiraft.operator.cluster.Settings;
 import io.multiraft.operator.cluster.assessment.ObservedCluster;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /** One node runs, by a template from before the last change of the spec. */
@@ -127,6 +129,52 @@ class RolloutStepTest {
       assertThat(step.advance(KEY, cluster(), late, scarce, true).disruption())
           .hasValueSatisfying(one -> assertThat(one.pod()).isEqualTo("demo-1"));
     }
+  }
+
+  @Test
+  void aReplacedPodThatStaysBehindBlocksTheRolloutAfterTenMinutes() throws Exception {
+    Quorums behind = Nodes.of(3).group(1, 1, 2, 3).behind(1, 3).quorums();
+    Quorums whole = Nodes.of(3).group(1, 1, 2, 3).quorums();
+    try (FakeApiServer api = new FakeApiServer((method, body) -> "{}")) {
+      RolloutStep step = step(api);
+      IntFunction<Finding> after = seconds -> afterReplacement(step, behind, seconds);
+      assertThat(after.apply(0).reason()).isEqualTo(Reason.ROLLING_OUT);
+      assertThat(after.apply(599).reason()).isEqualTo(Reason.ROLLING_OUT);
+      assertThat(after.apply(600).reason()).isEqualTo(Reason.ROLLOUT_BLOCKED);
+      assertThat(after.apply(601).message()).contains("demo-2 to catch up in ns/g1");
+      assertThat(afterReplacement(step, whole, 602).reason()).isEqualTo(Reason.ROLLING_OUT);
+      assertThat(after.apply(603).reason()).as("counts anew").isEqualTo(Reason.ROLLING_OUT);
+    }
+  }
+
+  @Test
+  void waitingForAReplacedPodLetsNoLaggingPodGoFirst() throws Exception {
+    Quorums behind = Nodes.of(3).group(1, 1, 2, 3).behind(1, 3).quorums();
+    Quorums scarce = Nodes.of(3).group(1, 1, 2, 3).behind(1, 2).quorums();
+    try (FakeApiServer api = new FakeApiServer((method, body) -> "{}")) {
+      RolloutStep step = step(api);
+      afterReplacement(step, behind, 0);
+      afterReplacement(step, behind, 600);
+      ObservedCluster next = observed(3, NOW.plusSeconds(601), Optional.empty());
+      assertThat(step.advance(KEY, cluster(), next, scarce, true).disruption()).isEmpty();
+    }
+  }
+
+  /** The successor of demo-2 is ready and has the current template. */
+  private static Finding afterReplacement(RolloutStep step, Quorums quorums, int seconds) {
+    ObservedCluster old = observed(3, NOW.plusSeconds(seconds), Optional.empty());
+    old.pods().get(2).getMetadata().getLabels().put("controller-revision-hash", "new");
+    ObservedCluster observed =
+        new ObservedCluster(
+            old.now(),
+            old.settings(),
+            false,
+            old.statefulSet(),
+            old.pods(),
+            old.views(),
+            Optional.of(new Disruption("demo-2", "former", "RollingOut", NOW.toString())),
+            old.progress());
+    return step.advance(KEY, cluster(), observed, quorums, true).upToDate().orElseThrow();
   }
 
   private static Reason reason(RolloutStep step, Quorums quorums, Instant now) {
