@@ -29,6 +29,9 @@ public enum Reason {
           + " spec.replicas, or lower spec.voters or spec.learners of these groups."),
   SCALING_DOWN("ScalingDown", "Removing %s: %s."),
   NODES_UNREACHABLE("NodesUnreachable", "The operator cannot connect to %s."),
+  DISK_NEARLY_FULL(
+      "DiskNearlyFull",
+      "The disk of %s is nearly full, so writes are refused there. Raise spec.storage.size."),
   ORPHANED_GROUPS(
       "OrphanedGroups",
       "Nodes have groups without a RaftGroup: %s. The remains of deleted groups are"

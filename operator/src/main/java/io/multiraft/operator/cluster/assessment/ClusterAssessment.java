@@ -145,6 +145,13 @@ public final class ClusterAssessment {
       return Finding.no(
           HEALTHY, Reason.ORPHANED_GROUPS, String.join(", ", observed.progress().orphans()));
     }
-    return Finding.yes(HEALTHY, Reason.NO_PROBLEMS);
+    List<String> full =
+        observed.views().stream()
+            .filter(view -> view.contact() != NodeView.Contact.LOST && view.isLowOnSpace())
+            .map(NodeView::podName)
+            .toList();
+    return full.isEmpty()
+        ? Finding.yes(HEALTHY, Reason.NO_PROBLEMS)
+        : Finding.no(HEALTHY, Reason.DISK_NEARLY_FULL, String.join(", ", full));
   }
 }

@@ -82,6 +82,22 @@ class ClusterAssessmentTest {
             List.of()));
   }
 
+  /** As from the start on a volume of 256Mi, all of which a node keeps free. */
+  @Test
+  void namesNodesThatRefuseWritesForLackOfSpace() {
+    List<NodeView> views =
+        List.of(Views.synced(1, List.of()), Views.synced(2, List.of()), Views.lost(3));
+    assertThat(healthy(seen(2, 3), views, List.of()).holds()).isTrue();
+    Views.fillDisk(views.get(1));
+    Views.fillDisk(views.get(2));
+    Finding found = healthy(seen(2, 3), views, List.of());
+    assertThat(found.holds()).isFalse();
+    assertThat(found.reason().text()).isEqualTo("DiskNearlyFull");
+    assertThat(found.message())
+        .contains("demo-1", "spec.storage.size")
+        .doesNotContain("demo-0", "demo-2");
+  }
+
   @Test
   void podsCountAsRefusedOnlyWhenTheyStayMissing() {
     MissingPods missing = new MissingPods();
