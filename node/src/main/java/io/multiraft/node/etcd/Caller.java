@@ -162,6 +162,7 @@ record Caller(
 
   /** Proposes a command that is open to every user, but perhaps not to the client. */
   CompletableFuture<byte[]> appendForAnyUser(GroupEndpoint group, KvCommand command) {
+    group.store().noteWriteOfClient();
     if (client.isEmpty()) {
       return group.server().append(command.encode());
     }

@@ -100,7 +100,11 @@ public record GroupEndpoint(String name, String namespace, RaftServer server) {
       return false;
     }
     try {
-      return (restoredStore().lagsBehindOthers() || server.lagEntries() > FAR_BEHIND_ENTRIES)
+      KeyValueStateMachine store = restoredStore();
+      // Another member may lack the writes that this one has acknowledged.
+      boolean startedFarBehind =
+          !store.hasTakenWrites() && server.lagEntries() > FAR_BEHIND_ENTRIES;
+      return (store.lagsBehindOthers() || startedFarBehind)
           && status.role() != Role.LEADER
           && status.leaderServerId().isPresent();
     } catch (RaftException e) {

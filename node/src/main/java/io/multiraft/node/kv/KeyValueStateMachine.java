@@ -65,6 +65,8 @@ public final class KeyValueStateMachine
   /** The newest revision that a client has seen, applied here or not. Not replicated. */
   private final AtomicLong revisionSeenByClients = new AtomicLong();
 
+  private volatile boolean hasTakenWrites;
+
   /** The newest of those that another member has sent in place of this one. */
   private final AtomicLong revisionFromOthers = new AtomicLong();
 
@@ -119,6 +121,18 @@ public final class KeyValueStateMachine
     if (revision > revision()) {
       revisionSeenByClients.accumulateAndGet(revision, Math::max);
     }
+  }
+
+  /** A client writes through this member, and may expect to read that here. Any thread. */
+  public void noteWriteOfClient() {
+    if (!hasTakenWrites) {
+      hasTakenWrites = true;
+    }
+  }
+
+  /** Whether any client has written through this member. Any thread. */
+  public boolean hasTakenWrites() {
+    return hasTakenWrites;
   }
 
   /** Another member has answered a client of this node with this revision. Any thread. */

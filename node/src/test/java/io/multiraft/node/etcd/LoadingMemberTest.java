@@ -111,19 +111,31 @@ class LoadingMemberTest {
     assertThat(own.appends).isOne();
   }
 
-  @Test
-  void loadedMemberForwardsOnlyIfItIsFarBehind() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void loadedMemberForwardsOnlyIfItIsFarBehind(int beyondLimit) throws Exception {
     InMemoryGroup own = loading(true);
     own.restoring = false;
     ManagedChannel channel = client(own, node(other));
 
-    own.unappliedEntries = GroupEndpoint.FAR_BEHIND_ENTRIES;
-    put(channel);
-    assertThat(other.appends).isZero();
+    own.unappliedEntries = GroupEndpoint.FAR_BEHIND_ENTRIES + beyondLimit;
 
-    own.unappliedEntries++;
     put(channel);
-    assertThat(other.appends).isOne();
+
+    assertThat(other.appends).isEqualTo(beyondLimit);
+  }
+
+  @Test
+  void memberThatFallsFarBehindStillReadsTheWritesThatItHasAcknowledged() throws Exception {
+    InMemoryGroup own = loading(true);
+    own.restoring = false;
+    ManagedChannel channel = client(own, node(other));
+    put(channel);
+
+    own.unappliedEntries = GroupEndpoint.FAR_BEHIND_ENTRIES + 1;
+
+    RangeRequest get = RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build();
+    assertThat(KVGrpc.newBlockingStub(channel).range(get).getCount()).isOne();
   }
 
   @ParameterizedTest
