@@ -46,6 +46,9 @@ final class GroupLocator implements AutoCloseable {
   /** In an election no member has a leader, and many calls fail at once. */
   private static final long AVOID_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  /** Under overload, calls of all groups time out. */
+  private static final int MAX_CHECKS = 16;
+
   private static final long CHECK_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long ADDRESS_CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -88,6 +91,7 @@ final class GroupLocator implements AutoCloseable {
   private CompletableFuture<List<InetSocketAddress>> addresses;
   private long addressesLookedUpNanos;
   private int activeSearches;
+  private int activeChecks;
   private boolean closed;
 
   /**
@@ -184,11 +188,11 @@ final class GroupLocator implements AutoCloseable {
           || !known.hasFound(node)
           || now - known.mayCheckNanos < 0
           || closed
-          || activeSearches >= FEW_SEARCHES) { // under overload, calls of all groups time out
+          || activeChecks == MAX_CHECKS) {
         return;
       }
       known.mayCheckNanos = now + CHECK_INTERVAL_NANOS;
-      activeSearches++;
+      activeChecks++;
     }
     Metadata headers = CallForwarder.headers(ForwardHeaders.ANY_GROUP, group);
     headers.put(CallHeaders.NEEDS_LEADER, "true");
@@ -196,7 +200,9 @@ final class GroupLocator implements AutoCloseable {
         node,
         headers,
         (status, trailers) -> {
-          searchEnded();
+          synchronized (this) {
+            activeChecks--;
+          }
           if (ForwardedCall.is(status, GrpcStatus.NO_LEADER)) {
             avoid(group, node);
           }
