@@ -42,7 +42,10 @@ final class StuckLearners {
     if (step instanceof Step.Done) {
       forget(uid);
     }
-    if (!(step instanceof Step.CatchUp wait) || !lacksVoter(now) || !hasSpareWithRoom(now)) {
+    if (!(step instanceof Step.CatchUp wait)
+        || now.wantedLearners() > 0 // they have the data, but seem behind after each election
+        || !lacksVoter(now)
+        || !hasSpareWithRoom(now)) {
       return step;
     }
     List<Seat> learners =

@@ -24,6 +24,7 @@ class StuckLearnersTest {
 
   private final StuckLearners stuck = new StuckLearners();
   private final Set<Integer> drained = new HashSet<>();
+  private int wantedLearners;
 
   private static Seat voter(int id, Health health, boolean leaving) {
     return new Seat(id, id, true, health, health == Health.HERE, id == 1, leaving, NOWHERE);
@@ -46,7 +47,8 @@ class StuckLearnersTest {
         .filter(ObservedReplica::lastResort)
         .forEach(seen -> lastResorts.add(seen.identity().orElseThrow().nodeId()));
     List<Spare> spares = IntStream.of(4, 5).mapToObj(id -> new Spare(id, 0, NOWHERE)).toList();
-    Situation now = new Situation(7, 3, 0, false, 5, seats, List.of(), spares, lastResorts);
+    Situation now =
+        new Situation(7, 3, wantedLearners, false, 5, seats, List.of(), spares, lastResorts);
     return stuck.removeIfStuck("u", now, MembershipPlanner.plan(now), full::contains);
   }
 
@@ -55,6 +57,12 @@ class StuckLearnersTest {
     assertThat(plan(Set.of(), GONE, learner(4, false))).isEqualTo(new Step.CatchUp(4));
     assertThat(plan(Set.of(4), GONE, learner(4, true))).isEqualTo(new Step.Promote(4, 4));
     assertThat(plan(Set.of(4), GONE, learner(4, false))).isEqualTo(new Step.Remove(4, 4));
+  }
+
+  @Test
+  void keepsALearnerThatMayHaveBeenOneForLong() {
+    wantedLearners = 1;
+    assertThat(plan(Set.of(4), GONE, learner(4, false))).isEqualTo(new Step.CatchUp(4));
   }
 
   @Test
