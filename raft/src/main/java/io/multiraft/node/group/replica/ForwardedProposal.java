@@ -44,6 +44,9 @@ final class ForwardedProposal implements PeerResponse {
 
   private volatile boolean lostConnection;
 
+  /** Set before the connection looks whether the request has ended, and sends it if not. */
+  private volatile boolean mayBeSent;
+
   /**
    * @param term the only one in which the leader may append it, or {@link PendingProposal#ANY_TERM}
    */
@@ -114,10 +117,29 @@ final class ForwardedProposal implements PeerResponse {
 
   @Override
   public boolean expireUnsent(long nowNanos) {
-    if (!isAwaited(nowNanos)) {
-      fail(Reason.OVERLOADED, "timed out waiting for the connection to the leader of " + group);
+    if (isAwaited(nowNanos)) {
+      mayBeSent = true;
+    } else {
+      fail(Reason.OVERLOADED, unsentMessage());
     }
     return hasEnded();
+  }
+
+  /** Fails the command at its deadline, unless the request has ended. */
+  void timeOut() {
+    PendingProposal proposal = pending.getAndSet(null);
+    if (proposal == null) {
+      return;
+    }
+    if (mayBeSent) {
+      proposal.fail(Reason.UNKNOWN_OUTCOME, "timed out waiting for the leader of " + group);
+    } else {
+      proposal.fail(Reason.OVERLOADED, unsentMessage());
+    }
+  }
+
+  private String unsentMessage() {
+    return "timed out waiting for the connection to the leader of " + group;
   }
 
   @Override

@@ -123,6 +123,8 @@ final class UnansweredForwards {
               || leaderIsBack(forward)
               || !forward.request.isAwaited(nowNanos))) {
         forward.request.giveUp();
+      } else if (!forward.request.isAwaited(nowNanos)) {
+        forward.request.timeOut(); // the leader counts its timeout from the arrival
       }
     }
     forwards.removeIf(forward -> forward.request.hasEnded());

@@ -37,6 +37,20 @@ class ForwardedProposalTest {
     assertThat(pending.bytes()).isZero();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void outcomeAtTheTimeoutIsUnknownOnlyIfTheCommandWasSent(boolean sent) {
+    ForwardedProposal forwarded = forwardUntil(5);
+    if (sent) {
+      forwarded.expireUnsent(0);
+    }
+
+    forwarded.timeOut();
+
+    assertThat(forwarded.expireUnsent(0)).as("is not sent afterwards").isTrue();
+    assertThat(reasons()).containsExactly(sent ? Reason.UNKNOWN_OUTCOME : Reason.OVERLOADED);
+  }
+
   /** In a group with NuRaft servers, the configuration does not tell which members are nodes. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
