@@ -149,10 +149,9 @@ final class GroupLocator implements AutoCloseable {
     Search known;
     Search search = new Search(group, Optional.empty());
     synchronized (this) {
-      known = searches.get(group);
+      known = searchThatFound(group, node);
       long now = System.nanoTime();
       if (known == null
-          || !known.hasFound(node)
           || now - known.mayAvoidNanos < 0
           || closed
           || activeSearches == MAX_SEARCHES) {
@@ -178,17 +177,13 @@ final class GroupLocator implements AutoCloseable {
 
   /**
    * A call has ended before this node answered. Without a leader, a member lets most calls wait for
-   * longer than their deadlines; so it is asked whether it has one, and else {@link #avoid}ed.
+   * longer than their deadlines; so it is asked, and avoided if it has none.
    */
   void checkLeader(String group, InetSocketAddress node) {
     synchronized (this) {
-      Search known = searches.get(group);
+      Search known = searchThatFound(group, node);
       long now = System.nanoTime();
-      if (known == null
-          || !known.hasFound(node)
-          || now - known.mayCheckNanos < 0
-          || closed
-          || activeChecks == MAX_CHECKS) {
+      if (known == null || now - known.mayCheckNanos < 0 || closed || activeChecks == MAX_CHECKS) {
         return;
       }
       known.mayCheckNanos = now + CHECK_INTERVAL_NANOS;
@@ -222,10 +217,15 @@ final class GroupLocator implements AutoCloseable {
 
   /** Removes a cached location that is outdated or unreachable. */
   synchronized void forget(String group, InetSocketAddress node) {
-    Search known = searches.get(group);
-    if (known != null && known.hasFound(node)) {
+    if (searchThatFound(group, node) != null) {
       searches.remove(group);
     }
+  }
+
+  /** Null unless the group's calls go to this node. */
+  private synchronized Search searchThatFound(String group, InetSocketAddress node) {
+    Search known = searches.get(group);
+    return known != null && known.hasFound(node) ? known : null;
   }
 
   /** The groups at a silent node are searched again at their next call. */
