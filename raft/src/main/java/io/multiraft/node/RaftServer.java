@@ -134,8 +134,8 @@ public interface RaftServer {
   GroupStatus status();
 
   /**
-   * Returns how many committed entries this member has not applied, as far as it knows. Unlike in
-   * {@link #status}, those that it has yet to receive count too.
+   * Returns how many committed entries this member has not applied, as far as it knows. A node's
+   * members also count those that they have yet to receive; the default uses {@link #status}.
    */
   default long lagEntries() {
     GroupStatus status = status();

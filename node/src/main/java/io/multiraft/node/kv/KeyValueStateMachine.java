@@ -65,10 +65,10 @@ public final class KeyValueStateMachine
   /** The newest revision that a client has seen, applied here or not. Not replicated. */
   private final AtomicLong revisionSeenByClients = new AtomicLong();
 
-  private volatile boolean hasTakenWrites;
-
   /** The newest of those that another member has sent in place of this one. */
   private final AtomicLong revisionFromOthers = new AtomicLong();
+
+  private volatile boolean hasTakenWrites;
 
   /** Replaced by {@link #restore}, so a read must take it only once. */
   private volatile RevisionStore store;

@@ -44,7 +44,9 @@ final class ForwardedProposal implements PeerResponse {
 
   private volatile boolean lostConnection;
 
-  /** Set before the connection looks whether the request has ended, and sends it if not. */
+  /**
+   * Set before the last look at {@link #pending}, so that a command is sent or refused, never both.
+   */
   private volatile boolean mayBeSent;
 
   /**
